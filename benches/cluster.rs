@@ -1,4 +1,4 @@
-//! Whole clusters: apply to all Running at two sizes, a lesson of ten minutes, a rewind.
+//! Benchmarks of whole clusters: time from apply until all Pods run, a ten-minute lesson, and a rewind.
 
 use divan::Bencher;
 use podlab::engine::SimDuration;
@@ -25,7 +25,7 @@ fn apply_to_running(bencher: Bencher<'_, '_>, (nodes, pods): (u32, u32)) {
     );
 }
 
-/// Ten simulated minutes of a lesson with three masters and three nodes.
+/// Ten simulated minutes of a lesson with three control-plane nodes and three workers.
 #[divan::bench(sample_count = 5, sample_size = 1)]
 fn ten_minutes_of_a_lesson(bencher: Bencher<'_, '_>) {
     let open = || Session::open(catalog::sandbox().expect("the sandbox loads"), 1).expect("the sandbox opens");

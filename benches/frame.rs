@@ -1,4 +1,4 @@
-//! A frame at 1,000 nodes and 3,000 Pods: the topology and the table of Pods, as a terminal of 160×48 shows them.
+//! Benchmarks of drawing one 160×48 TUI frame with 1,000 nodes and 3,000 Pods.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use ratatui::layout::Rect;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 const AREA: Rect = Rect::new(0, 0, 160, 48);
-/// Until then every Pod runs.
+/// Long enough for every Pod to be running.
 const BOOT: SimDuration = SimDuration::from_secs(20);
 
 fn main() {
@@ -33,8 +33,7 @@ fn scenario() -> Arc<Scenario> {
     Arc::new(load("sandbox.yaml", &large.replacen(probe, "", 1)).expect("the sandbox loads"))
 }
 
-/// The app after `keys`.
-fn show(keys: &[KeyCode]) -> App {
+fn app_after_keys(keys: &[KeyCode]) -> App {
     let theme = Theme { colours: Colours::True, glyphs: Glyphs::Unicode };
     let options = Options { seed: 1, speed: 1_000, language: None, progress: None, theme };
     let mut app = app(Some(scenario()), options).expect("the sandbox opens");
@@ -50,7 +49,7 @@ fn show(keys: &[KeyCode]) -> App {
 }
 
 fn draw(bencher: Bencher<'_, '_>, keys: &[KeyCode]) {
-    let mut app = show(keys);
+    let mut app = app_after_keys(keys);
     bencher.bench_local(|| {
         let mut buffer = Buffer::empty(AREA);
         app.draw(AREA, &mut buffer);

@@ -1,5 +1,5 @@
-//! The machines alone, without a kubelet or an API: 30,000 containers on 1,000 of them start and come to rest; 1,000 scripts run for
-//! ten simulated minutes, which may cost two seconds.
+//! Benchmarks of machines without a kubelet or API server: starting 30,000 containers on 1,000 machines, and running 1,000
+//! scripts for ten simulated minutes (budget: two seconds).
 
 use std::sync::Arc;
 
@@ -45,14 +45,14 @@ fn start_containers(bencher: Bencher<'_, '_>) {
     });
 }
 
-/// What the containers of a small cluster do all day: look, write a line, sleep.
+/// A typical container loop: check a file, log a line, sleep.
 const SCRIPT: &str =
     "trap 'exit 0' TERM; n=0; while :; do n=$((n+1)); [ -e /tmp/stop ] && exit; echo \"round $n\"; sleep 10; done";
 
 /// Twenty scripts on each of fifty machines, for ten minutes.
 #[divan::bench(sample_count = 3, sample_size = 1)]
 fn run_scripts(bencher: Bencher<'_, '_>) {
-    bencher.counter(ItemsCount::new(1_000usize)).with_inputs(|| scripts(SCRIPT)).bench_values(for_ten_minutes);
+    bencher.counter(ItemsCount::new(1_000usize)).with_inputs(|| machines_running(SCRIPT)).bench_values(run_ten_minutes);
 }
 
 /// The same with nothing to do: one sleep each.
@@ -60,11 +60,11 @@ fn run_scripts(bencher: Bencher<'_, '_>) {
 fn sleep_for_ever(bencher: Bencher<'_, '_>) {
     bencher
         .counter(ItemsCount::new(1_000usize))
-        .with_inputs(|| scripts("exec sleep infinity"))
-        .bench_values(for_ten_minutes);
+        .with_inputs(|| machines_running("exec sleep infinity"))
+        .bench_values(run_ten_minutes);
 }
 
-fn scripts(script: &str) -> Vec<Machine> {
+fn machines_running(script: &str) -> Vec<Machine> {
     let mut machines = machines();
     machines.truncate(50);
     for machine in &mut machines {
@@ -81,7 +81,7 @@ fn scripts(script: &str) -> Vec<Machine> {
     machines
 }
 
-fn for_ten_minutes(mut machines: Vec<Machine>) -> Vec<Machine> {
+fn run_ten_minutes(mut machines: Vec<Machine>) -> Vec<Machine> {
     let end = SimTime::from_secs(600);
     for machine in &mut machines {
         while let Some(at) = machine.next_at().filter(|at| *at <= end) {

@@ -1,5 +1,5 @@
-//! What all kube-proxies of a cluster know: 5,000 nodes, 10,000 Services, 100,000 endpoints. A change must cost what changed, whatever
-//! else there is, and all of it together must stay below 200 MB.
+//! Benchmarks of the kube-proxy state with 5,000 nodes, 10,000 Services and 100,000 endpoints. The cost of an update must
+//! depend only on what changed, and total memory must stay below 200 MB.
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use podlab::engine::{CauseId, Seed, SimDuration, SimTime};
 use podlab::model::Object;
 use podlab::model::core::{Node, Service};
 use podlab::model::discovery::EndpointSlice;
-use podlab::network::{Asker, Network, ProxySpec};
+use podlab::network::{ConnectionSource, Network, ProxySpec};
 use serde_json::{Value, json};
 
 const NODES: u32 = 5_000;
@@ -20,44 +20,43 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 #[expect(clippy::print_stderr, reason = "a figure that divan does not know of")]
 fn main() {
-    let before = resident();
-    let network = world(10_000, 10);
+    let before = resident_kib();
+    let network = build_network(10_000, 10);
     let all = network.table().iter().map(|(_, version)| version.endpoints.len()).sum::<usize>();
-    eprintln!("{NODES} nodes, 10000 Services, {all} endpoints: {} MB", resident().saturating_sub(before) / 1_024);
+    eprintln!("{NODES} nodes, 10000 Services, {all} endpoints: {} MB", resident_kib().saturating_sub(before) / 1_024);
     drop(network);
     divan::main();
 }
 
-/// Memory that this process holds, in KiB.
-fn resident() -> u64 {
+fn resident_kib() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).unwrap_or_default();
     line.trim().trim_end_matches("kB").trim().parse().unwrap_or_default()
 }
 
-fn learn(network: &mut Network, object: impl Into<Object>, at: SimTime) {
-    network.learn(&Delta { old: None, new: Some(object.into()), cause: CauseId::NONE }, at);
+fn apply_object(network: &mut Network, object: impl Into<Object>, at: SimTime) {
+    network.apply_delta(&Delta { old: None, new: Some(object.into()), cause: CauseId::NONE }, at);
 }
 
 fn read<T: serde::de::DeserializeOwned>(value: Value) -> Arc<T> {
     Arc::new(podlab::model::from_value(value).expect("what is written here can be read"))
 }
 
-fn address(service: u32) -> IpAddr {
+fn cluster_ip(service: u32) -> IpAddr {
     Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 96, 1, 0)) + service).into()
 }
 
-fn pod(number: u32) -> Ipv4Addr {
+fn pod_ip(number: u32) -> Ipv4Addr {
     Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 128, 0, 0)) + number)
 }
 
-/// One slice of a Service; the first endpoint is ready or not.
+/// One EndpointSlice of a Service; `is_ready` applies to its first endpoint.
 fn slice(service: u32, number: u32, endpoints: u32, is_ready: bool) -> Arc<EndpointSlice> {
     let endpoint = |index: u32| {
         let pod_number = service * 10 + number * 100 + index;
         let name = format!("service-{service}-{number}-{index}");
         json!({
-            "addresses": [pod(pod_number).to_string()],
+            "addresses": [pod_ip(pod_number).to_string()],
             "conditions": {"ready": is_ready || index > 0, "serving": true, "terminating": false},
             "nodeName": format!("node-{}", pod_number % NODES),
             "targetRef": {"kind": "Pod", "namespace": "default", "name": name},
@@ -74,60 +73,60 @@ fn slice(service: u32, number: u32, endpoints: u32, is_ready: bool) -> Arc<Endpo
     }))
 }
 
-fn world(services: u32, endpoints: u32) -> Network {
+fn build_network(services: u32, endpoints: u32) -> Network {
     let mut network = Network::new(SimDuration::from_millis(500), ProxySpec::default());
     for node in 0..NODES {
         let name = format!("node-{node}");
         let ip = Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 0, 0, 1)) + node).to_string();
         let status = json!({"addresses": [{"type": "InternalIP", "address": ip}]});
-        learn(&mut network, read::<Node>(json!({"metadata": {"name": name}, "status": status})), SimTime::ZERO);
+        apply_object(&mut network, read::<Node>(json!({"metadata": {"name": name}, "status": status})), SimTime::ZERO);
     }
     for service in 0..services {
-        let spec = json!({"clusterIP": address(service).to_string(), "ports": [{"port": 80, "targetPort": 8080}]});
+        let spec = json!({"clusterIP": cluster_ip(service).to_string(), "ports": [{"port": 80, "targetPort": 8080}]});
         let metadata = json!({"namespace": "default", "name": format!("service-{service}")});
-        learn(&mut network, read::<Service>(json!({"metadata": metadata, "spec": spec})), SimTime::ZERO);
+        apply_object(&mut network, read::<Service>(json!({"metadata": metadata, "spec": spec})), SimTime::ZERO);
         for number in 0..endpoints.div_ceil(100) {
-            learn(&mut network, slice(service, number, endpoints.min(100), true), SimTime::ZERO);
+            apply_object(&mut network, slice(service, number, endpoints.min(100), true), SimTime::ZERO);
         }
     }
     network
 }
 
-/// A Pod becomes ready or not: Services, and endpoints of each.
+/// One Pod's readiness changes. The arguments are (Services, endpoints per Service).
 #[divan::bench(args = [(100, 10), (10_000, 10), (1, 100_000)])]
 fn one_endpoint_changes(bencher: Bencher<'_, '_>, (services, endpoints): (u32, u32)) {
-    let mut network = world(services, endpoints);
+    let mut network = build_network(services, endpoints);
     let states = [false, true].map(|is_ready| slice(services / 2, 0, endpoints.min(100), is_ready));
     let mut turn = 0;
     bencher.bench_local(|| {
         turn += 1;
-        learn(&mut network, Arc::clone(&states[turn % 2]), SimTime::from_secs(turn as u64));
+        apply_object(&mut network, Arc::clone(&states[turn % 2]), SimTime::from_secs(turn as u64));
     });
 }
 
-/// A connection asks for its endpoint, on any of the nodes.
+/// Routes one connection, from each node in turn.
 #[divan::bench(args = [(100, 10), (10_000, 10)])]
 fn one_connection(bencher: Bencher<'_, '_>, (services, endpoints): (u32, u32)) {
-    let network = world(services, endpoints);
+    let network = build_network(services, endpoints);
     let nodes: Vec<Arc<str>> = (0..NODES).map(|node| format!("node-{node}").into()).collect();
     let (mut random, mut turn) = (Seed(1).stream("traffic"), 0);
     bencher.bench_local(|| {
         turn += 1;
-        let asker = Asker {
+        let client = ConnectionSource {
             node: &nodes[turn % nodes.len()],
-            from: Some(pod(1).into()),
+            from: Some(pod_ip(1).into()),
             port: None,
             is_outside: false,
             protocol: "TCP",
         };
-        let to = SocketAddr::new(address(turn as u32 % services), 80);
-        network.route(asker, to, SimTime::from_secs(60), &mut random)
+        let to = SocketAddr::new(cluster_ip(turn as u32 % services), 80);
+        network.route(client, to, SimTime::from_secs(60), &mut random)
     });
 }
 
-/// A checkpoint of the cluster takes a copy.
+/// Every checkpoint of the cluster clones the network.
 #[divan::bench]
 fn one_copy(bencher: Bencher<'_, '_>) {
-    let network = world(10_000, 10);
+    let network = build_network(10_000, 10);
     bencher.bench_local(|| network.clone());
 }

@@ -1,8 +1,8 @@
-//! The scheduler alone: how many Pods a second find a node among 5,000, without an API around it. Nodes and Pods are those
-//! of upstream's `test/integration/scheduler_perf`: 4 CPU, 32Gi, 110 Pods; 100m, 500Mi.
+//! Benchmarks of scheduler throughput on 5,000 nodes, without an API server. Nodes and Pods are those of upstream's
+//! `test/integration/scheduler_perf`: 4 CPU, 32Gi, 110 Pods; 100m, 500Mi.
 //!
-//! The figures of `sampled` look at as many nodes as Kubernetes does by default (500 of 5,000), those of `all` at all. The
-//! plain way, which asks every plugin about every node as upstream does, is measured with few Pods to compare.
+//! A percentage of 0 samples as many nodes as Kubernetes does by default (500 of 5,000); 100 scores all. For comparison, the
+//! uncached path, which runs every plugin on every node as upstream does, is measured with fewer Pods.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ fn main() {
     divan::main();
 }
 
-/// Everything that places Pods.
+/// The scheduler's state.
 #[derive(Clone)]
 struct World {
     snapshot: Snapshot,
@@ -79,16 +79,16 @@ impl World {
         }
     }
 
-    /// Places Pods for which others must go: once in vain, then on the node where room was made.
-    fn push_aside(&mut self, pods: &[Arc<PodInfo>]) {
+    /// Each Pod fails to schedule, preempts its victims, and is then scheduled on the nominated node.
+    fn place_with_preemption(&mut self, pods: &[Arc<PodInfo>]) {
         for pod in pods {
             let Err(Unplaced::Unfit(error, state)) = self.algorithm.schedule_pod(pod, &self.snapshot, &mut self.random)
             else {
                 continue;
             };
             let offset = self.random.below(NODES as u64) as usize;
-            let room = self.algorithm.post_filter(pod, &self.snapshot, &error, &state, offset);
-            let PostFilterOutcome::Room(candidate) = room else { continue };
+            let outcome = self.algorithm.post_filter(pod, &self.snapshot, &error, &state, offset);
+            let PostFilterOutcome::Room(candidate) = outcome else { continue };
             for victim in &candidate.victims {
                 self.snapshot.remove_pod(&candidate.node, &victim.uid);
             }
@@ -106,7 +106,7 @@ impl World {
     }
 }
 
-fn small() -> Value {
+fn small_spec() -> Value {
     requesting("100m", "500Mi")
 }
 
@@ -115,8 +115,8 @@ fn requesting(cpu: &str, memory: &str) -> Value {
         "resources": {"requests": {"cpu": cpu, "memory": memory}}}]})
 }
 
-fn with(field: &str, value: Value) -> Value {
-    let mut spec = small();
+fn small_spec_with(field: &str, value: Value) -> Value {
+    let mut spec = small_spec();
     spec[field] = value;
     spec
 }
@@ -124,23 +124,23 @@ fn with(field: &str, value: Value) -> Value {
 fn spread(when: &str) -> Value {
     let constraint = json!({"maxSkew": 5, "topologyKey": ZONE, "whenUnsatisfiable": when,
         "labelSelector": {"matchLabels": {"app": "blue"}}});
-    with("topologySpreadConstraints", json!([constraint]))
+    small_spec_with("topologySpreadConstraints", json!([constraint]))
 }
 
-fn affinity(kind: &str, key: &str) -> Value {
+fn required_affinity(kind: &str, key: &str) -> Value {
     let term = json!({"topologyKey": key, "labelSelector": {"matchLabels": {"app": "blue"}}});
-    with("affinity", json!({kind: {REQUIRED: [term]}}))
+    small_spec_with("affinity", json!({kind: {REQUIRED: [term]}}))
 }
 
-fn wish(kind: &str, key: &str) -> Value {
+fn preferred_affinity(kind: &str, key: &str) -> Value {
     let term = json!({"topologyKey": key, "labelSelector": {"matchLabels": {"app": "blue"}}});
-    with("affinity", json!({kind: {PREFERRED: [{"weight": 1, "podAffinityTerm": term}]}}))
+    small_spec_with("affinity", json!({kind: {PREFERRED: [{"weight": 1, "podAffinityTerm": term}]}}))
 }
 
-/// Measures how long so many Pods of a kind take, with so many ordinary ones there before.
+/// Measures scheduling `pods` Pods with `spec`, after `before` ordinary Pods have been placed.
 fn run(bencher: Bencher, percentage: usize, before: usize, pods: usize, spec: &Value) {
     let mut world = World::new(NODES, percentage);
-    let others = world.pods(before, &small(), &json!({"app": "before"}));
+    let others = world.pods(before, &small_spec(), &json!({"app": "before"}));
     world.place(&others);
     let pods = world.pods(pods, spec, &json!({"app": "blue"}));
     bencher.counter(ItemsCount::new(pods.len())).with_inputs(|| World { placed: 0, ..world.clone() }).bench_local_refs(
@@ -151,23 +151,23 @@ fn run(bencher: Bencher, percentage: usize, before: usize, pods: usize, spec: &V
     );
 }
 
-/// One class: three sizes, to see that it grows with the Pods and no faster.
+/// Identical Pods at different cluster sizes, to check that the cost is linear in the number of Pods.
 #[divan::bench(args = [(0, 1_000), (0, 5_000), (100, 1_000), (100, 5_000)], sample_count = 3, sample_size = 1)]
 fn one_class(bencher: Bencher, (percentage, nodes): (usize, usize)) {
     let mut world = World::new(nodes, percentage);
-    let pods = world.pods(nodes * 30, &small(), &json!({"app": "blue"}));
+    let pods = world.pods(nodes * 30, &small_spec(), &json!({"app": "blue"}));
     bencher.counter(ItemsCount::new(pods.len())).with_inputs(|| world.clone()).bench_local_refs(|world| {
         world.place(&pods);
         assert_eq!(world.placed, pods.len(), "every Pod finds a node");
     });
 }
 
-/// The same, as upstream goes about it: every plugin, every node.
+/// Identical Pods without caching: every plugin runs on every node, as upstream.
 #[divan::bench(args = [0, 100], sample_count = 1, sample_size = 1)]
 fn one_class_plain(bencher: Bencher, percentage: usize) {
     let mut world = World::new(NODES, percentage);
     world.algorithm.remember_from_nodes = usize::MAX;
-    let pods = world.pods(1_000, &small(), &json!({"app": "blue"}));
+    let pods = world.pods(1_000, &small_spec(), &json!({"app": "blue"}));
     bencher
         .counter(ItemsCount::new(pods.len()))
         .with_inputs(|| world.clone())
@@ -194,13 +194,13 @@ fn ten_classes(bencher: Bencher) {
         .bench_local_refs(|world| world.place(&pods));
 }
 
-/// `TopologySpreading`: over zones, as a must.
+/// `TopologySpreading`: required spreading over zones.
 #[divan::bench(args = [0, 100], sample_count = 3, sample_size = 1)]
 fn topology_spread(bencher: Bencher, percentage: usize) {
     run(bencher, percentage, 5_000, 10_000, &spread("DoNotSchedule"));
 }
 
-/// `PreferredTopologySpreading`: over zones, as a wish.
+/// `PreferredTopologySpreading`: preferred spreading over zones.
 #[divan::bench(args = [0, 100], sample_count = 3, sample_size = 1)]
 fn preferred_topology_spread(bencher: Bencher, percentage: usize) {
     run(bencher, percentage, 5_000, 10_000, &spread("ScheduleAnyway"));
@@ -209,22 +209,22 @@ fn preferred_topology_spread(bencher: Bencher, percentage: usize) {
 /// `SchedulingPodAffinity`: all in one zone.
 #[divan::bench(args = [0, 100], sample_count = 3, sample_size = 1)]
 fn pod_affinity(bencher: Bencher, percentage: usize) {
-    run(bencher, percentage, 5_000, 10_000, &affinity("podAffinity", ZONE));
+    run(bencher, percentage, 5_000, 10_000, &required_affinity("podAffinity", ZONE));
 }
 
 /// `SchedulingPodAntiAffinity`: each on a node of its own.
 #[divan::bench(args = [0, 100], sample_count = 3, sample_size = 1)]
 fn pod_anti_affinity(bencher: Bencher, percentage: usize) {
-    run(bencher, percentage, 1_000, 4_000, &affinity("podAntiAffinity", HOST));
+    run(bencher, percentage, 1_000, 4_000, &required_affinity("podAntiAffinity", HOST));
 }
 
 /// `SchedulingPreferredPodAffinity`.
 #[divan::bench(args = [0, 100], sample_count = 3, sample_size = 1)]
 fn preferred_pod_affinity(bencher: Bencher, percentage: usize) {
-    run(bencher, percentage, 5_000, 10_000, &wish("podAffinity", HOST));
+    run(bencher, percentage, 5_000, 10_000, &preferred_affinity("podAffinity", HOST));
 }
 
-/// `PreemptionBasic`: the cluster is full of Pods of low priority, four to a node; each Pod pushes three aside.
+/// `PreemptionBasic`: every node is filled by four low-priority Pods; each new Pod preempts three.
 #[divan::bench(sample_count = 3, sample_size = 1)]
 fn preemption(bencher: Bencher) {
     let mut world = World::new(NODES, 0);
@@ -235,7 +235,7 @@ fn preemption(bencher: Bencher) {
     let high = world.pods(NODES, &spec, &json!({"app": "high"}));
     bencher.counter(ItemsCount::new(high.len())).with_inputs(|| World { placed: 0, ..world.clone() }).bench_local_refs(
         |world| {
-            world.push_aside(&high);
+            world.place_with_preemption(&high);
             assert_eq!(world.placed, high.len(), "every Pod finds a node");
         },
     );

@@ -27,7 +27,7 @@
 //! | [`model`] | the API objects and what they mean; the only crate that names the wire types |
 //! | [`etcd`] | keys, revisions, transactions, leases, and the Raft group that replicates them |
 //! | [`printers`] | objects to table rows and `describe` text |
-//! | [`apiserver`] | the only door to etcd |
+//! | [`apiserver`] | the Kubernetes API; the only client of etcd |
 //! | [`client`] | what every component holds: informer, work queue, recorder, lease lock |
 //! | [`machine`] | the computer under the kubelet: processes, signals, files, images, a shell |
 //! | [`scheduler`] [`controllers`] [`kubelet`] [`network`] [`storage`] [`monitoring`] | one file per plugin, controller, duty; they never import each other |
@@ -44,7 +44,7 @@
 //! |---|---|---|
 //! | a lesson | `scenarios/NAME.yaml`, by the schema of `podlab schema`; `podlab lint` and `podlab test` prove it | [`scenario::catalog::FILES`], the table in `docs/lessons.md` |
 //! | an image | an entry in `assets/images/`, as `docs/images.md` says | |
-//! | a tool of containers, like `ls` | a file in [`machine::command`] | [`machine::command::instant`], or its `Job` if it takes time; the tools of a [`Flavour`](machine::image::executable::Flavour) |
+//! | a tool of containers, like `ls` | a file in [`machine::command`] | [`machine::command::run_immediate`], or its `Job` if it takes time; the tools of a [`Flavour`](machine::image::executable::Flavour) |
 //! | a kubectl verb | a file in [`kubectl::verbs`] | the table in `kubectl/commands/table.rs` |
 //! | a controller | a file in [`controllers`] with a [`Controller`](client::Controller) | [`controllers::all`] |
 //! | a scheduler plugin | a file in [`scheduler::plugins`] with a [`Plugin`](scheduler::framework::Plugin) | [`scheduler::plugins::default_set`], or [`optional_set`](scheduler::plugins::optional_set) if profiles have to ask for it |

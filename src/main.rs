@@ -10,7 +10,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let mut out = BufWriter::new(io::stdout().lock());
     let code = podlab::cli::main(std::env::args_os(), &mut out, &mut io::stderr());
-    // A reader that has gone is no failure of ours.
+    // A closed pipe is not an error.
     drop(out.flush());
     ExitCode::from(code)
 }

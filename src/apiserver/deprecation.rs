@@ -1,10 +1,10 @@
-//! Kinds that are on their way out: every answer about them says so.
+//! Deprecation warnings for API kinds.
 //!
 //! Source: the `APILifecycleDeprecated` of `staging/src/k8s.io/api`, and `apiserver/pkg/endpoints/deprecation`.
 
 use podlab_model::Kind;
 
-/// The warning that comes with every answer about a kind.
+/// The warning attached to every response about a deprecated kind.
 #[must_use]
 pub(super) fn warning(kind: Kind) -> Option<&'static str> {
     match kind {

@@ -1,5 +1,4 @@
-//! What comes into a server with a request, and what it asks of the world outside. The cluster carries requests to etcd and
-//! answers to callers, and adds the time that this takes.
+//! The server's inputs and effects. The cluster delivers etcd requests and responses to callers, and adds latency.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -11,126 +10,97 @@ use super::request::{CallId, Caller, Outcome, Request, WatchEvent};
 use super::status::Status;
 use super::stored::Stored;
 
-/// A request that arrives.
+/// An incoming request.
 #[derive(Clone, Debug)]
 pub struct Inbound {
-    /// Over which connection.
     pub caller: Caller,
-    /// The number that its answer will carry.
+    /// The call ID that the response will carry.
     pub ticket: CallId,
-    /// Who causes call it: `kube-scheduler`, `kubelet node-1`, `kubectl`.
+    /// The caller's name in the causal trace: `kube-scheduler`, `kubelet node-1`, `kubectl`.
     pub actor: Arc<str>,
-    /// What led to the request.
     pub cause: CauseId,
-    /// The request.
     pub request: Request,
 }
 
-/// What a server wants done.
+/// An action that the driver must perform for the server.
 #[derive(Clone, Debug)]
 pub enum Effect {
-    /// Propose a transaction to the server's member of etcd; answer with [`on_done`](super::ApiServer::on_done).
+    /// Propose a transaction to the server's etcd member; reply with [`on_txn_result`](super::ApiServer::on_txn_result).
     Propose {
-        /// Under this number.
         request: RequestId,
-        /// The transaction.
         txn: Txn<Stored>,
     },
-    /// Ask the member for a linearizable read; answer with [`on_read_ready`](super::ApiServer::on_read_ready).
+    /// Request a linearizable read from the member; reply with [`on_read_ready`](super::ApiServer::on_read_ready).
     ReadIndex {
-        /// Under this number.
         request: RequestId,
     },
-    /// Grant a lease; answer with [`on_answered`](super::ApiServer::on_answered).
+    /// Grant a lease; reply with [`on_etcd_response`](super::ApiServer::on_etcd_response).
     GrantLease {
-        /// Under this number.
         request: RequestId,
-        /// The lease.
         lease: LeaseId,
-        /// How long it lives.
         ttl: SimDuration,
     },
-    /// Compact the history; answer with [`on_answered`](super::ApiServer::on_answered).
+    /// Compact the history up to `revision`; reply with [`on_etcd_response`](super::ApiServer::on_etcd_response).
     Compact {
-        /// Under this number.
         request: RequestId,
-        /// Up to this revision.
         revision: Revision,
     },
-    /// Send the question of a webhook to its server; answer with [`on_called`](super::ApiServer::on_called).
-    Call(Box<Outcall>),
-    /// Answer a request.
+    /// Send an AdmissionReview to a webhook; reply with [`on_webhook_result`](super::ApiServer::on_webhook_result).
+    CallWebhook(Box<WebhookCall>),
     Respond {
-        /// Over which connection.
         caller: Caller,
-        /// Which request.
-        ticket: CallId,
-        /// The answer.
+        call_id: CallId,
         outcome: Outcome,
     },
     /// Send events of a watch, oldest first.
     Watch {
-        /// Over which connection.
         caller: Caller,
-        /// Of which watch.
-        ticket: CallId,
-        /// What happened.
+        call_id: CallId,
         events: Vec<WatchEvent>,
     },
     /// End a watch.
     WatchClosed {
-        /// Over which connection.
         caller: Caller,
-        /// Which watch.
-        ticket: CallId,
-        /// The error event that ends it; `None` when its time was over.
+        call_id: CallId,
+        /// The error event that ends the watch; `None` if it timed out.
         status: Option<Box<Status>>,
     },
 }
 
-/// A request that a server makes itself, over the network of the cluster.
+/// An HTTP request from the server to an admission webhook, over the cluster network.
 #[derive(Clone, Debug)]
-pub struct Outcall {
-    /// Which of the server's requests waits for it.
+pub struct WebhookCall {
+    /// The pending API request that waits for this call.
     pub request: RequestId,
-    /// Which call of it.
+    /// Distinguishes the calls made for one request.
     pub number: u32,
-    /// Where to.
     pub to: SocketAddr,
     /// Path and query.
     pub path: String,
-    /// What is sent along, as JSON.
+    /// JSON.
     pub body: Vec<u8>,
-    /// What led to it.
     pub cause: CauseId,
 }
 
-/// How a request that a server made itself fared. When nobody answers, nothing tells: the server's own patience ends.
+/// The result of a webhook call. There is no timeout variant: the server's own deadline handles a silent peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Called {
-    /// Somebody answered.
-    Answered {
+pub enum WebhookCallResult {
+    Responded {
         /// The HTTP status.
         status: u16,
-        /// The body.
         body: Arc<[u8]>,
     },
-    /// Nobody listens there.
+    /// The connection was refused.
     Refused,
-    /// The connection broke.
     Reset,
-    /// There is no way there.
     NoRoute,
 }
 
-/// The surroundings of one call to a server.
+/// The context passed to every entry point of the server.
 pub struct Ctx<'a> {
-    /// The present instant.
     pub now: SimTime,
-    /// What the server's member of etcd has applied: the source of its cached reads.
+    /// The state that the server's etcd member has applied; cached reads use it.
     pub store: &'a Store<Stored>,
-    /// The record of causes.
     pub trace: &'a mut Trace,
-    /// Where to put what the server wants done.
     pub effects: &'a mut Vec<Effect>,
 }

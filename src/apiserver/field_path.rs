@@ -1,42 +1,39 @@
-//! Where a field is in its object: `spec.containers[0].env[1].name`. Nothing is written down until somebody prints it.
+//! Field paths such as `spec.containers[0].env[1].name`, formatted lazily.
 //!
 //! Source: `apimachinery/pkg/util/validation/field/path.go`.
 
 use std::fmt;
 
-/// The place of a field. Copying it copies two words and a part.
+/// A linked list of segments on the stack; cheap to copy.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Path<'a> {
     parent: Option<&'a Path<'a>>,
-    part: Part<'a>,
+    segment: Segment<'a>,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Part<'a> {
+enum Segment<'a> {
     Name(&'a str),
     Index(usize),
     Key(&'a str),
 }
 
 impl<'a> Path<'a> {
-    /// A field of the object itself, or a path that is written already.
+    /// A top-level field, or a preformatted path.
     pub(super) fn new(name: &'a str) -> Self {
-        Self { parent: None, part: Part::Name(name) }
+        Self { parent: None, segment: Segment::Name(name) }
     }
 
-    /// A field of this one.
     pub(super) fn child<'b>(&'b self, name: &'b str) -> Path<'b> {
-        Path { parent: Some(self), part: Part::Name(name) }
+        Path { parent: Some(self), segment: Segment::Name(name) }
     }
 
-    /// An element of this list.
     pub(super) fn index(&self, index: usize) -> Path<'_> {
-        Path { parent: Some(self), part: Part::Index(index) }
+        Path { parent: Some(self), segment: Segment::Index(index) }
     }
 
-    /// An entry of this map.
     pub(super) fn key<'b>(&'b self, key: &'b str) -> Path<'b> {
-        Path { parent: Some(self), part: Part::Key(key) }
+        Path { parent: Some(self), segment: Segment::Key(key) }
     }
 }
 
@@ -45,11 +42,11 @@ impl fmt::Display for Path<'_> {
         if let Some(parent) = self.parent {
             parent.fmt(f)?;
         }
-        match self.part {
-            Part::Name(name) if self.parent.is_some() => write!(f, ".{name}"),
-            Part::Name(name) => f.write_str(name),
-            Part::Index(index) => write!(f, "[{index}]"),
-            Part::Key(key) => write!(f, "[{key}]"),
+        match self.segment {
+            Segment::Name(name) if self.parent.is_some() => write!(f, ".{name}"),
+            Segment::Name(name) => f.write_str(name),
+            Segment::Index(index) => write!(f, "[{index}]"),
+            Segment::Key(key) => write!(f, "[{key}]"),
         }
     }
 }

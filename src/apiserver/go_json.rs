@@ -1,31 +1,34 @@
-//! Wrong types in the words of Go's JSON decoder.
+//! Formats type errors as Go's JSON decoder does.
 //!
 //! Source: `encoding/json` of Go, `UnmarshalTypeError.Error`.
 
-use podlab_model::api_types::{Fields, MessageId, Shape, Type};
+use podlab_model::api_types::{Cardinality, Fields, MessageId, Type};
 use podlab_model::decode::DecodeError;
-use podlab_model::{Kind, json_fault};
+use podlab_model::{Kind, json_error};
 
 /// `json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32`.
 #[must_use]
-pub(super) fn message(kind: Kind, error: &DecodeError) -> String {
-    if let Some(fault) = json_fault::of_base64(&error.message) {
-        return fault;
+pub(super) fn unmarshal_error(kind: Kind, error: &DecodeError) -> String {
+    if let Some(base64_error) = json_error::describe_base64(&error.message) {
+        return base64_error;
     }
     if error.path.is_empty() && !error.message.starts_with("invalid type") {
         return error.message.clone();
     }
-    let (found, expected) = (found(&error.message), expected(&error.message));
-    let path = without_keys(kind, &without_indices(&error.path));
-    format!("json: cannot unmarshal {found} into Go struct field {}.{path} of type {expected}", holder(kind, &path))
+    let (found, expected) = (found_type(&error.message), expected_type(&error.message));
+    let path = without_map_keys(kind, &without_indices(&error.path));
+    format!(
+        "json: cannot unmarshal {found} into Go struct field {}.{path} of type {expected}",
+        enclosing_struct(kind, &path)
+    )
 }
 
-/// The same in the words of the converter that a strategic merge patch goes through: `cannot restore slice from map`.
+/// The message of the unstructured converter, which strategic merge patches go through: `cannot restore slice from map`.
 ///
 /// Source: `apimachinery/pkg/runtime/converter.go`, `fromUnstructured`.
 #[must_use]
-pub(super) fn conversion(error: &DecodeError) -> String {
-    let found = match found(&error.message) {
+pub(super) fn conversion_error(error: &DecodeError) -> String {
+    let found = match found_type(&error.message) {
         "object" => "map",
         "array" => "slice",
         "number" if error.message.contains("floating") => "float64",
@@ -40,12 +43,12 @@ pub(super) fn conversion(error: &DecodeError) -> String {
         {
             format!("cannot restore struct from: {found}")
         }
-        _ => format!("unrecognized type: {}", expected(&error.message)),
+        _ => format!("unrecognized type: {}", expected_type(&error.message)),
     }
 }
 
-/// What stood there.
-fn found(message: &str) -> &'static str {
+/// The JSON type that a serde error reports as found, under Go's name.
+fn found_type(message: &str) -> &'static str {
     let kinds = [
         ("string", "string"),
         ("boolean", "bool"),
@@ -59,8 +62,8 @@ fn found(message: &str) -> &'static str {
     kinds.iter().find(|(word, _)| rest.starts_with(word)).map_or("value", |(_, go)| go)
 }
 
-/// What the field takes.
-fn expected(message: &str) -> &str {
+/// The Go type that corresponds to what a serde error reports as expected.
+fn expected_type(message: &str) -> &str {
     let rest = message.rsplit("expected ").next().unwrap_or_default();
     let word = rest.split(" at line").next().unwrap_or(rest);
     match word {
@@ -89,39 +92,39 @@ fn without_indices(path: &str) -> String {
     plain
 }
 
-/// The path up to a map of plain values: Go does not say at which key it failed.
-fn without_keys(kind: Kind, path: &str) -> String {
+/// Truncates the path at the first map: Go does not report the key at which it failed.
+fn without_map_keys(kind: Kind, path: &str) -> String {
     let fields = Fields::get();
-    let mut holder = fields.of_kind(&kind.api_version(), kind.name());
+    let mut holder = fields.message_for_kind(&kind.api_version(), kind.name());
     let mut known = Vec::new();
     for step in path.split('.') {
         known.push(step);
         let field =
             holder.and_then(|id| fields.message(id)).and_then(|one| one.fields.iter().find(|it| it.json == Some(step)));
-        if field.is_some_and(|field| field.shape == Shape::Map) {
+        if field.is_some_and(|field| field.cardinality == Cardinality::Map) {
             return known.join(".");
         }
-        holder = holder.and_then(|id| field_of(fields, id, step));
+        holder = holder.and_then(|id| field_message(fields, id, step));
     }
     path.to_owned()
 }
 
 /// The name of the Go struct that holds the field.
-fn holder(kind: Kind, path: &str) -> String {
+fn enclosing_struct(kind: Kind, path: &str) -> String {
     let fields = Fields::get();
-    let mut holder = fields.of_kind(&kind.api_version(), kind.name());
+    let mut holder = fields.message_for_kind(&kind.api_version(), kind.name());
     let steps: Vec<_> = path.split('.').collect();
     for step in &steps[..steps.len() - 1] {
-        holder = holder.and_then(|id| field_of(fields, id, step));
+        holder = holder.and_then(|id| field_message(fields, id, step));
     }
     holder.map_or_else(|| kind.name().to_owned(), |(_, name)| name.to_owned())
 }
 
-/// The message behind a field, which may stand in one that Go takes apart (`volumes[].emptyDir`).
-fn field_of(fields: &Fields, message: MessageId, name: &str) -> Option<MessageId> {
+/// The message type of a field, searching inlined structs too (`volumes[].emptyDir`).
+fn field_message(fields: &Fields, message: MessageId, name: &str) -> Option<MessageId> {
     fields.message(message)?.fields.iter().find_map(|field| match (field.json, field.type_) {
         (Some(json), Type::Message(id)) if json == name => Some(id),
-        (None, Type::Message(id)) => field_of(fields, id, name),
+        (None, Type::Message(id)) => field_message(fields, id, name),
         _ => None,
     })
 }

@@ -1,4 +1,4 @@
-//! `/livez` and `/readyz`.
+//! The health endpoints `/livez` and `/readyz`.
 //!
 //! Source: `apiserver/pkg/server/healthz/healthz.go`, `storage/storagebackend/factory/etcd3.go`.
 
@@ -9,21 +9,18 @@ use super::server::ApiServer;
 /// How long etcd may take to answer the check. Source: `--etcd-healthcheck-timeout`.
 pub const ETCD_TIMEOUT: SimDuration = SimDuration::from_secs(2);
 
-/// One line of a verbose answer.
+/// One line of a verbose response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Check {
     /// `ping`, `log`, `etcd`, …
     pub name: &'static str,
-    /// Whether it passed.
     pub passed: bool,
 }
 
-/// The answer to a health check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Health {
     /// `livez` or `readyz`.
     pub endpoint: &'static str,
-    /// Its checks, in order.
     pub checks: Vec<Check>,
 }
 
@@ -34,7 +31,7 @@ impl Health {
         self.checks.iter().all(|check| check.passed)
     }
 
-    /// What `?verbose` prints; a server that fails prints it anyway.
+    /// The `?verbose` output, which a failing server always prints.
     #[must_use]
     pub fn text(&self) -> String {
         let mut text = String::new();
@@ -48,8 +45,7 @@ impl Health {
 }
 
 impl ApiServer {
-    /// `/livez`: whether the process should go on. `etcd_is_healthy`: its member of etcd answered a linearizable read within
-    /// [`ETCD_TIMEOUT`].
+    /// `/livez`. `etcd_is_healthy` is whether the server's etcd member completed a linearizable read within [`ETCD_TIMEOUT`].
     #[must_use]
     pub fn livez(&self, etcd_is_healthy: bool) -> Health {
         let checks = [("ping", self.is_running()), ("log", true), ("etcd", etcd_is_healthy)];
@@ -71,8 +67,8 @@ impl ApiServer {
     }
 }
 
-/// Whether a check that began at `asked` has waited too long at `now`.
+/// Whether an etcd health check has timed out.
 #[must_use]
-pub fn is_overdue(asked: SimTime, now: SimTime) -> bool {
-    now.since(asked) >= ETCD_TIMEOUT
+pub fn is_overdue(started: SimTime, now: SimTime) -> bool {
+    now.since(started) >= ETCD_TIMEOUT
 }

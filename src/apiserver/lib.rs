@@ -1,21 +1,19 @@
-//! The only door to etcd: authenticate, authorise, admit, default, validate, store, announce.
+//! kube-apiserver, the only client of etcd: authentication, authorisation, admission, defaulting, validation, storage and
+//! watches.
 //!
-//! What comes in: a [`Request`] with the [`Caller`] behind it. What goes out: its [`Outcome`], and the events of the
-//! watches that are open.
+//! Input: a [`Request`] and its [`Caller`]. Output: the request's [`Outcome`], and events for open watches.
 //!
-//! The server is a pure state machine: calls come in, [`Effect`]s go out, and whoever runs it (the cluster, or
-//! [`Standalone`] for tests) carries them and adds the time that this takes.
+//! The server is a pure state machine that emits [`Effect`]s. Its driver (the cluster, or [`Standalone`] in tests) performs
+//! them and adds latency.
 //!
-//! **Invariants.** Nothing is stored but through the whole pipeline: authentication, authorisation, mutating admission,
-//! defaulting and validation, validating admission with the quota last, etcd. A server keeps nothing that it could not
-//! read again from etcd.
+//! **Invariants.** Every write passes the whole pipeline: authentication, authorisation, mutating admission, defaulting and
+//! validation, validating admission with the quota last, etcd. A server holds no state that it could not rebuild from etcd.
 //!
 //! Reading order: [`request`], [`status`], [`effect`], [`server`], `authentication`, [`authorization`], `verbs`, [`admission`],
 //! `registry`, `managed_fields`, `watch`, `bootstrap`, [`standalone`].
 
 pub mod admission;
 mod aggregation;
-mod alike;
 mod allocation;
 mod authentication;
 pub mod authorization;
@@ -24,16 +22,17 @@ mod custom_resources;
 mod decode;
 mod deprecation;
 pub mod effect;
-mod field;
+mod field_errors;
 mod field_path;
-mod fields;
 mod go_json;
 pub mod health;
 mod managed_fields;
+mod pod_interner;
 mod quota_writes;
 mod registry;
 pub mod request;
 pub mod response;
+mod selectable_fields;
 mod selection;
 pub mod server;
 pub mod standalone;
@@ -46,7 +45,7 @@ pub mod write_options;
 
 pub use authorization::{DEFAULT_MODES, Mode};
 pub use bootstrap::bootstrap_objects;
-pub use effect::{Called, Ctx, Effect, Inbound, Outcall};
+pub use effect::{Ctx, Effect, Inbound, WebhookCall, WebhookCallResult};
 pub use health::{Check, Health};
 pub use managed_fields::Ownership;
 #[expect(deprecated, reason = "the old name still works")]

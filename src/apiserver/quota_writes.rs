@@ -10,18 +10,18 @@ use podlab_model::{Object, Resource};
 use super::admission::resource_quota::{self, Charge};
 use super::stored::{Record, Stored};
 
-/// The transaction that raises what is used; `None` when the quota is gone.
+/// The transaction that adds `charge` to the quota's `status.used`; `None` if the quota no longer exists.
 ///
 /// # Errors
 /// `exceeded quota: …`.
-pub(super) fn raise(
+pub(super) fn charge_txn(
     quota: Option<&KeyValue<Stored>>,
     charge: &Charge,
     cause: CauseId,
 ) -> Result<Option<Txn<Stored>>, String> {
     let Some(entry) = quota else { return Ok(None) };
     let Some(quota) = Stored::peek(entry).and_then(ResourceQuota::of) else { return Ok(None) };
-    let raised = Object::ResourceQuota(Arc::new(resource_quota::raised(quota, charge)?));
-    let value = Stored::owned(Record::Object(raised), cause, entry.value.ownership().clone());
+    let charged = Object::ResourceQuota(Arc::new(resource_quota::apply_charge(quota, charge)?));
+    let value = Stored::with_ownership(Record::Object(charged), cause, entry.value.ownership().clone());
     Ok(Some(Txn::update(Arc::clone(&entry.key), entry.mod_revision, value, None)))
 }

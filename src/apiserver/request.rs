@@ -1,4 +1,4 @@
-//! A request to the API server, and its answer. Every component, `kubectl` and the wire speak in these.
+//! API request types, shared by all components, `kubectl` and the HTTP front end.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,48 +10,44 @@ use podlab_model::{Kind, Object, ObjectKey};
 
 pub use super::response::{List, Outcome, Payload, Response, Scale, StreamChunk, WatchEvent, WatchEventKind};
 
-/// Who asks, as authentication establishes it.
+/// An authenticated user (`user.Info`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct User {
     /// `system:kube-scheduler`, `system:node:node-1`, `kubernetes-admin`.
     pub name: Arc<str>,
     /// `system:masters`, `system:nodes`, …
     pub groups: Vec<Arc<str>>,
-    /// What tells users of one name apart over time, as the UID of a ServiceAccount does; empty for most.
+    /// Distinguishes successive users of the same name, such as recreated ServiceAccounts; usually empty.
     #[serde(default, skip_serializing_if = "str::is_empty")]
     pub uid: Arc<str>,
-    /// What else authentication knows: the Pod and the node of a token, the number of a certificate.
+    /// Extra attributes from the authenticator: a token's Pod and node, a certificate's ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub extra: BTreeMap<Arc<str>, Vec<Arc<str>>>,
 }
 
 impl User {
-    /// The group of those who may do everything. Source: `user.SystemPrivilegedGroup`.
+    /// The superuser group. Source: `user.SystemPrivilegedGroup`.
     pub const MASTERS: &'static str = "system:masters";
-    /// The group of everybody who was recognised. Source: `user.AllAuthenticated`.
+    /// The group of all authenticated users. Source: `user.AllAuthenticated`.
     pub const AUTHENTICATED: &'static str = "system:authenticated";
 
-    /// A user of these groups.
     #[must_use]
     pub fn new(name: &str, groups: &[&str]) -> Self {
         Self { name: name.into(), groups: groups.iter().map(|group| Arc::from(*group)).collect(), ..Self::default() }
     }
 
-    /// Whether the user is of a group.
     #[must_use]
     pub fn is_in(&self, group: &str) -> bool {
         self.groups.iter().any(|one| **one == *group)
     }
 }
 
-/// What a request says about who sends it.
 #[derive(Clone, Debug, Default)]
 pub struct Credentials {
-    /// The user, without a name when the edge does not know.
+    /// The name is empty if the HTTP front end could not identify the user.
     pub user: Arc<User>,
-    /// A token that the edge does not know.
+    /// A token that the HTTP front end does not recognise.
     pub bearer: Option<Arc<str>>,
-    /// Whom the user wants to be taken for.
     pub impersonate: Option<Arc<User>>,
 }
 
@@ -60,11 +56,11 @@ pub struct Credentials {
 pub struct Caller(pub u32);
 
 impl Caller {
-    /// Nobody who waits for an answer.
+    /// For requests whose response is discarded.
     pub const NOBODY: Self = Self(u32::MAX);
 }
 
-/// The number by which a caller recognises the answer to one of its requests, or the events of one of its watches.
+/// Correlates a response, or the events of a watch, with the caller's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u64);
 
@@ -78,7 +74,6 @@ pub fn Ticket(number: u64) -> CallId {
     CallId(number)
 }
 
-/// What is to be done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "each variant is the API verb of that name")]
 pub enum Verb {
@@ -93,7 +88,7 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// As RBAC, audit logs and causes spell it.
+    /// The spelling used by RBAC, audit logs and the causal trace.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -109,7 +104,6 @@ impl Verb {
     }
 }
 
-/// A part of an object with rules of its own.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "each variant is the subresource of that name")]
 pub enum Subresource {
@@ -132,60 +126,51 @@ pub enum Subresource {
 }
 
 impl Subresource {
-    /// Whether a kubelet answers, and goes on answering: the API server only hands the connection on.
+    /// Whether the API server only proxies the connection to a kubelet, which streams the response.
     #[must_use]
     pub fn is_stream(self) -> bool {
         self == Self::Log || self.is_upgraded()
     }
 
-    /// Whether the connection becomes one of another protocol, in both directions.
+    /// Whether the connection is upgraded to a bidirectional protocol.
     #[must_use]
     pub fn is_upgraded(self) -> bool {
         matches!(self, Self::Exec | Self::Attach | Self::PortForward)
     }
 }
 
-/// A request.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Request {
-    /// Who asks, as the connection tells; without a name, [`Request::bearer`] has to tell.
+    /// The user identified by the connection. If the name is empty, [`Request::bearer`] identifies the user.
     pub user: Arc<User>,
-    /// The token of an `Authorization: Bearer` header that the edge did not know, for the server to look up.
+    /// An `Authorization: Bearer` token that the HTTP front end did not recognise; the server authenticates it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bearer: Option<Arc<str>>,
-    /// Whom the user wants to be taken for (`--as`, `--as-group`).
+    /// `--as`, `--as-group`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub impersonate: Option<Arc<User>>,
-    /// The program that asks: `kubectl`, `kube-scheduler`, `kubelet`; becomes the field manager.
+    /// The user agent (`kubectl`, `kube-scheduler`, `kubelet`), which is the default field manager.
     pub agent: Arc<str>,
-    /// What is to be done.
     pub verb: Verb,
-    /// To which kind.
     pub kind: Kind,
-    /// In which namespace; empty for the cluster's own kinds, or for all namespaces when listing.
+    /// Empty for cluster-scoped kinds, or to list all namespaces.
     pub namespace: Arc<str>,
-    /// To which object; empty when listing, watching, or creating with a generated name.
+    /// Empty when listing, watching, or creating with a generated name.
     pub name: Arc<str>,
-    /// To which part of it.
     pub subresource: Subresource,
-    /// What comes along.
     pub body: Body,
-    /// How.
     pub options: Options,
 }
 
-/// What comes along with a request.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub enum Body {
-    /// Nothing.
     #[default]
     None,
-    /// A typed object, as components send it; it never comes from outside, so no journal holds one.
+    /// A typed object from a component. External clients never send one, so it is never journaled.
     #[serde(skip)]
     Object(Object),
-    /// A manifest as it was read, so that unknown fields and wrong types can be told.
+    /// Untyped JSON, so that unknown fields and wrong types can be reported.
     Manifest(Value),
-    /// A patch.
     Patch(PatchType, Value),
     /// A status patch whose outcome is this object's status: conditions are merged by type, every other field of the status is
     /// replaced. What the kubelet's strategic merge patch amounts to, without the detour through JSON.
@@ -195,79 +180,70 @@ pub enum Body {
     Scale(i32),
     /// The node, for `binding`.
     Binding(Arc<str>),
-    /// How to delete; also for `eviction`.
+    /// Also used for `eviction`.
     Delete(DeleteOptions),
-    /// Which log, for `log`.
     Log(LogOptions),
-    /// Which command, for `exec`.
     Exec(ExecOptions),
-    /// Which streams of which container, for `attach`; there is no command.
+    /// The `command` is empty.
     Attach(ExecOptions),
-    /// A connection for `portforward`; which ports comes later.
+    /// The ports are chosen later, on the open connection.
     PortForward,
 }
 
-/// The kinds of patch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PatchType {
     /// RFC 6902, a list of operations.
     Json,
     /// RFC 7386.
     Merge,
-    /// Kubernetes' own, which knows how lists merge.
+    /// Strategic merge patch.
     Strategic,
     /// Server-side apply.
     Apply,
 }
 
-/// How a request is to be carried out.
+/// Request options; most correspond to query parameters.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Options {
-    /// Only objects with these labels, in the selector's string form.
     pub label_selector: Option<Arc<str>>,
-    /// Only objects with these fields.
     pub field_selector: Option<Arc<str>>,
     /// The revision to start from, or `Some(0)` for whatever the watch cache holds. `None` is a read of the latest state.
     pub resource_version: Option<u64>,
-    /// At the most so many items.
     pub limit: Option<usize>,
-    /// Where the last page ended.
     pub continue_token: Option<Arc<str>>,
     /// Whether a watch wants bookmarks.
     pub bookmarks: bool,
     /// Go through every stage but do not store.
     pub dry_run: bool,
-    /// What happens to unknown and duplicate fields.
+    /// How unknown and duplicate fields are handled.
     pub field_validation: FieldValidation,
-    /// The field manager, when it is not the agent.
+    /// Defaults to the user agent.
     pub field_manager: Option<Arc<str>>,
     /// Server-side apply takes fields over from other managers.
     pub force: bool,
     /// How `resource_version` of a list or a watch is to be understood (`resourceVersionMatch`).
     pub resource_version_match: Option<VersionMatch>,
-    /// Whether a watch begins with what there is (`sendInitialEvents`); then a bookmark tells where that ends.
+    /// `sendInitialEvents`: the watch starts with the existing objects, followed by a bookmark.
     pub send_initial_events: Option<bool>,
-    /// After how many seconds a watch ends (`timeoutSeconds`); the server's own choice when absent.
+    /// The watch timeout; the server chooses one if absent.
     pub timeout_seconds: Option<u64>,
-    /// Whether answers and events carry `metadata.managedFields`. The wire asks for them always, as every server sends them;
-    /// components do without, as the informers of kube-scheduler and kube-controller-manager trim them.
+    /// Whether responses and events include `metadata.managedFields`. The HTTP front end always sets this, as a real server
+    /// always sends them. Components do not, as the informers of kube-scheduler and kube-controller-manager trim them.
     pub managed_fields: bool,
-    /// The fields that stood twice in the body, found where its text was read ([`podlab_model::json_read::parse`]).
+    /// Paths of duplicate fields in the body, found by [`podlab_model::json_read::parse`].
     pub duplicate_fields: Vec<Arc<str>>,
 }
 
-/// How the revision in a list or watch is to be understood.
+/// The `resourceVersionMatch` parameter of a list or watch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum VersionMatch {
-    /// The state at this very revision.
     Exact,
-    /// This revision or a later one.
     NotOlderThan,
 }
 
 impl VersionMatch {
-    /// As it stands in a URL.
+    /// The query parameter value.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -277,28 +253,26 @@ impl VersionMatch {
     }
 }
 
-/// What happens to fields that a kind does not have.
+/// The `fieldValidation` parameter: how unknown fields are handled.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FieldValidation {
-    /// They are dropped in silence.
+    /// Drop them silently.
     #[default]
     Ignore,
-    /// They are dropped with a warning.
+    /// Drop them with a warning.
     Warn,
-    /// The request is refused.
+    /// Reject the request.
     Strict,
 }
 
-/// How to delete.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeleteOptions {
     /// Seconds to wait before the process is killed; the object's own default when absent.
     pub grace_period_seconds: Option<i64>,
-    /// What happens to dependents.
     pub propagation: Option<Propagation>,
-    /// Only if the object still has this UID.
+    /// Precondition on the object's UID.
     pub uid: Option<Arc<str>>,
-    /// Only if the object is still at this revision.
+    /// Precondition on the object's revision.
     pub resource_version: Option<u64>,
 }
 
@@ -307,51 +281,49 @@ pub struct DeleteOptions {
 pub enum Propagation {
     /// The garbage collector deletes them afterwards.
     Background,
-    /// They go first.
+    /// Dependents are deleted before the owner.
     Foreground,
-    /// They stay, without their owner.
+    /// Dependents remain and lose their owner reference.
     Orphan,
 }
 
-/// Which lines of which log.
+/// `PodLogOptions`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogOptions {
     /// The container; the Pod's only or default one when absent.
     pub container: Option<Arc<str>>,
-    /// The instance before the present one.
+    /// Read the log of the previous container instance.
     pub previous: bool,
-    /// Go on as lines arrive.
     pub follow: bool,
-    /// Only the last so many lines.
+    /// The number of lines to return from the end.
     pub tail: Option<usize>,
-    /// Only lines of the last so many seconds.
+    /// The maximum age of a line.
     pub since_seconds: Option<u64>,
     /// Only lines from this instant on, in RFC 3339.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since_time: Option<Arc<str>>,
-    /// At most so many bytes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit_bytes: Option<usize>,
-    /// Each line begins with its time.
+    /// Prefix each line with its timestamp.
     pub timestamps: bool,
 }
 
-/// Which command in which container.
+/// `PodExecOptions`; also used for `attach`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExecOptions {
     /// The container; the Pod's only or default one when absent.
     pub container: Option<Arc<str>>,
     /// The command and its arguments.
     pub command: Vec<Arc<str>>,
-    /// What it reads, all of it; for a caller that has it at hand.
+    /// The complete standard input, if the caller has it up front.
     pub stdin: Option<Arc<str>>,
-    /// The connection stays: what is written is told at once, what is read comes piece by piece.
+    /// Keep the connection open and stream input and output.
     #[serde(default)]
     pub live: bool,
-    /// Of a live connection: whether anything will be read at all.
+    /// With `live`: whether standard input is attached.
     #[serde(default)]
     pub takes_stdin: bool,
-    /// Of a live connection: whether the command gets a terminal.
+    /// With `live`: whether the command gets a terminal.
     #[serde(default)]
     pub tty: bool,
 }
@@ -374,28 +346,24 @@ impl Request {
         }
     }
 
-    /// The same request to the object of this name.
     #[must_use]
     pub fn named(mut self, name: impl Into<Arc<str>>) -> Self {
         self.name = name.into();
         self
     }
 
-    /// The same request to a part of the object.
     #[must_use]
     pub fn part(mut self, subresource: Subresource) -> Self {
         self.subresource = subresource;
         self
     }
 
-    /// The same request with a body.
     #[must_use]
     pub fn body(mut self, body: Body) -> Self {
         self.body = body;
         self
     }
 
-    /// The object it is about.
     #[must_use]
     pub fn key(&self) -> ObjectKey {
         ObjectKey::new(self.kind, Arc::clone(&self.namespace), Arc::clone(&self.name))

@@ -1,4 +1,4 @@
-//! The answer to a request: what it carries, and what follows it on a watch or a stream.
+//! API response types, including watch events and stream chunks.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -12,56 +12,49 @@ use podlab_model::{Object, ObjectKey};
 
 use super::status::Status;
 
-/// What came of a request.
 pub type Outcome = Result<Response, Box<Status>>;
 
-/// The answer to a request that went well.
+/// A successful response.
 #[derive(Clone, Debug)]
 pub struct Response {
-    /// What it carries.
     pub payload: Payload,
     /// `Warning:` headers, in order.
     pub warnings: Vec<Arc<str>>,
-    /// Whether an update or a patch has made an object that was not there: it answers 201 then, as a creation does.
+    /// Whether an update or patch created the object, which makes the HTTP status 201.
     pub is_new: bool,
 }
 
-/// What an answer carries.
 #[derive(Clone, Debug)]
 pub enum Payload {
     /// One object, in the state in which the request left it.
     Object(Object),
-    /// A list.
     List(List),
-    /// A `Success` Status, as some deletions and bindings answer.
+    /// A `Success` Status, returned by bindings and some deletions.
     Status(Status),
-    /// A scale.
     Scale(Scale),
     /// The token of a ServiceAccount.
     Token(Box<TokenRequest>),
-    /// The watch is open; its events come under the ticket of the request.
+    /// The watch is open; its events carry the request's call ID.
     Watching,
-    /// The kubelet of this node answers (log, exec): the server hands the connection on.
+    /// The connection is proxied to the kubelet of this node (log, exec).
     Proxy(Arc<str>),
-    /// This Service answers: the server hands the request on.
+    /// The request is proxied to this Service, which serves an aggregated API.
     Aggregated {
-        /// Its namespace.
         namespace: Arc<str>,
-        /// Its name.
         name: Arc<str>,
     },
     /// Text or bytes from a kubelet: log lines, or what a command printed.
     Stream(StreamChunk),
 }
 
-/// A list and the revision at which it was true.
+/// A list of objects at one revision.
 #[derive(Clone, Debug, Default)]
 pub struct List {
     /// The objects, ordered by namespace and name.
     pub items: Vec<Object>,
     /// The revision of the store.
     pub revision: u64,
-    /// Where to go on, if a limit cut the list.
+    /// Set if `limit` truncated the list.
     pub continue_token: Option<Arc<str>>,
     /// How many items the limit left out.
     pub remaining: Option<usize>,
@@ -70,24 +63,18 @@ pub struct List {
 /// `autoscaling/v1` Scale of a workload.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scale {
-    /// Which workload.
     pub key: ObjectKey,
-    /// Replicas asked for.
     pub spec_replicas: i32,
-    /// Replicas there are.
     pub status_replicas: i32,
     /// The selector of its Pods, in string form.
     pub selector: Arc<str>,
     /// The revision of the workload.
     pub revision: u64,
-    /// Its UID.
     pub uid: Arc<str>,
-    /// When it was created.
     pub created: Option<Time>,
 }
 
 impl Scale {
-    /// As JSON.
     #[must_use]
     pub fn to_value(&self) -> Value {
         let mut metadata = json!({"name": self.key.name, "uid": self.uid,
@@ -103,25 +90,22 @@ impl Scale {
     }
 }
 
-/// A piece of a log or of what a command printed.
+/// A chunk of a log or of a command's output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StreamChunk {
     /// Standard output, or log lines.
     pub stdout: Arc<[u8]>,
-    /// Standard error.
     pub stderr: Arc<[u8]>,
-    /// The exit code, with the last piece of an exec; 0 ends a log.
+    /// Set on the last chunk: the exit code of an exec, or 0 for a log.
     pub exit_code: Option<i32>,
 }
 
 impl StreamChunk {
-    /// What standard output says, as text.
     #[must_use]
     pub fn stdout_text(&self) -> Cow<'_, str> {
         String::from_utf8_lossy(&self.stdout)
     }
 
-    /// What standard error says, as text.
     #[must_use]
     pub fn stderr_text(&self) -> Cow<'_, str> {
         String::from_utf8_lossy(&self.stderr)
@@ -131,26 +115,22 @@ impl StreamChunk {
 /// One event of a watch.
 #[derive(Clone, Debug)]
 pub struct WatchEvent {
-    /// What happened.
     pub kind: WatchEventKind,
-    /// The object after it happened; before it, for `Deleted`.
+    /// The new state; for `Deleted`, the last state.
     pub object: Object,
     /// The revision of the change.
     pub revision: u64,
-    /// What caused the change.
     pub cause: CauseId,
 }
 
-/// What happened to a watched object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WatchEventKind {
-    /// It was created, or began to match the selector.
+    /// The object was created or started to match the selector.
     Added,
-    /// It was changed.
     Modified,
-    /// It was removed, or ceased to match the selector.
+    /// The object was removed or stopped matching the selector.
     Deleted,
-    /// Nothing happened up to this revision.
+    /// The watch has seen all changes up to this revision.
     Bookmark,
 }
 
@@ -161,7 +141,6 @@ impl From<Payload> for Response {
 }
 
 impl Response {
-    /// The object it carries, if it carries one.
     #[must_use]
     pub fn object(&self) -> Option<&Object> {
         match &self.payload {

@@ -1,4 +1,4 @@
-//! `metav1.Status`: what the API server answers when it refuses, word for word.
+//! `metav1.Status`: the API server's error responses, with upstream's exact messages.
 //!
 //! Source of the texts: `staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go`.
 
@@ -9,56 +9,46 @@ use serde_json::{Value, json};
 
 use podlab_model::{Kind, ObjectKey};
 
-/// A Status object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status {
     /// HTTP status code.
     pub code: u16,
-    /// Why, as one of the reasons that clients switch on.
     pub reason: Reason,
-    /// For people.
     pub message: String,
-    /// About what.
     pub details: Option<Box<Details>>,
-    /// `Warning:` headers that come with a refusal, in order.
+    /// `Warning:` headers sent with the error, in order.
     pub warnings: Vec<Arc<str>>,
 }
 
-/// What a Status is about.
+/// `metav1.StatusDetails`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
-    /// The name of the object.
     pub name: String,
-    /// Its group.
     pub group: String,
     /// Its plural resource name (the kind for `Invalid`), as the real server puts it.
     pub kind: String,
-    /// The UID of the object that is gone.
+    /// The UID of the deleted object.
     pub uid: String,
-    /// The single faults found.
     pub causes: Vec<FieldCause>,
-    /// Try again after so many seconds.
     pub retry_after_seconds: Option<u32>,
-    /// Where a list whose pages are gone may go on, at the latest state; it stands in the metadata of the Status.
+    /// Lets an expired paginated list continue at the latest revision; serialised in the Status's `metadata`.
     pub continue_token: Option<Arc<str>>,
 }
 
-/// One fault of an invalid object.
+/// `metav1.StatusCause`: one validation error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldCause {
     /// `FieldValueRequired`, `FieldValueInvalid`, …
     pub reason: String,
-    /// What is wrong.
     pub message: String,
-    /// Where.
     pub field: String,
 }
 
-/// Reasons that clients switch on.
+/// `metav1.StatusReason`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each variant is the StatusReason of that name")]
 pub enum Reason {
-    /// No reason given, as errors of etcd are passed on.
+    /// No reason is given, as for errors passed on from etcd.
     Unknown,
     BadRequest,
     Unauthorized,
@@ -78,14 +68,14 @@ pub enum Reason {
     ServiceUnavailable,
     Timeout,
     ServerTimeout,
-    /// No Status came: the connection was refused, reset or timed out; the message says which.
+    /// Client-side only: the connection was refused, reset or timed out; the message says which.
     NoConnection,
 }
 
 impl Reason {
-    /// The reason of that name; `Unknown` for others.
+    /// Returns `Unknown` for an unrecognised name.
     #[must_use]
-    pub fn named(name: &str) -> Self {
+    pub fn from_name(name: &str) -> Self {
         let all = [
             Self::BadRequest,
             Self::Unauthorized,
@@ -109,7 +99,6 @@ impl Reason {
         all.into_iter().find(|one| one.as_str() == name).unwrap_or(Self::Unknown)
     }
 
-    /// As it stands in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -142,7 +131,7 @@ impl Status {
         Self { code, reason, message: message.into(), details: None, warnings: Vec::new() }
     }
 
-    fn about(mut self, kind: Kind, name: &str) -> Self {
+    fn with_details(mut self, kind: Kind, name: &str) -> Self {
         let info = kind.info();
         let (group, kind) = (info.group.to_owned(), info.plural.to_owned());
         self.details = Some(Box::new(Details { name: name.to_owned(), group, kind, ..Details::default() }));
@@ -153,57 +142,57 @@ impl Status {
     #[must_use]
     pub fn not_found(kind: Kind, name: &str) -> Self {
         let message = format!("{} \"{name}\" not found", kind.group_resource());
-        Self::new(404, Reason::NotFound, message).about(kind, name)
+        Self::new(404, Reason::NotFound, message).with_details(kind, name)
     }
 
     /// 409: `pods "web" already exists`.
     #[must_use]
     pub fn already_exists(kind: Kind, name: &str) -> Self {
         let message = format!("{} \"{name}\" already exists", kind.group_resource());
-        Self::new(409, Reason::AlreadyExists, message).about(kind, name)
+        Self::new(409, Reason::AlreadyExists, message).with_details(kind, name)
     }
 
     /// 409: `Operation cannot be fulfilled on pods "web": …`.
     #[must_use]
-    pub fn conflict(kind: Kind, name: &str, why: &str) -> Self {
-        let message = format!("Operation cannot be fulfilled on {} \"{name}\": {why}", kind.group_resource());
-        Self::new(409, Reason::Conflict, message).about(kind, name)
+    pub fn conflict(kind: Kind, name: &str, detail: &str) -> Self {
+        let message = format!("Operation cannot be fulfilled on {} \"{name}\": {detail}", kind.group_resource());
+        Self::new(409, Reason::Conflict, message).with_details(kind, name)
     }
 
     /// 409 after a stale resourceVersion.
     #[must_use]
     pub fn modified(key: &ObjectKey) -> Self {
-        let why = "the object has been modified; please apply your changes to the latest version and try again";
-        Self::conflict(key.kind, &key.name, why)
+        let detail = "the object has been modified; please apply your changes to the latest version and try again";
+        Self::conflict(key.kind, &key.name, detail)
     }
 
     /// 403: `pods "web" is forbidden: …`.
     #[must_use]
-    pub fn forbidden(kind: Kind, name: &str, why: &str) -> Self {
+    pub fn forbidden(kind: Kind, name: &str, detail: &str) -> Self {
         let resource = kind.group_resource();
         let message = if name.is_empty() {
-            format!("{resource} is forbidden: {why}")
+            format!("{resource} is forbidden: {detail}")
         } else {
-            format!("{resource} \"{name}\" is forbidden: {why}")
+            format!("{resource} \"{name}\" is forbidden: {detail}")
         };
-        Self::new(403, Reason::Forbidden, message).about(kind, name)
+        Self::new(403, Reason::Forbidden, message).with_details(kind, name)
     }
 
     /// 403 about something that need not be an object: `users "bob" is forbidden: …`; without a resource, `forbidden: …`.
     #[must_use]
-    pub fn forbidden_resource(group: &str, resource: &str, name: &str, why: &str) -> Self {
+    pub fn forbidden_resource(group: &str, resource: &str, name: &str, detail: &str) -> Self {
         let dot = if group.is_empty() { "" } else { "." };
         let message = match (resource, name) {
-            ("", _) => format!("forbidden: {why}"),
-            (_, "") => format!("{resource}{dot}{group} is forbidden: {why}"),
-            _ => format!("{resource}{dot}{group} \"{name}\" is forbidden: {why}"),
+            ("", _) => format!("forbidden: {detail}"),
+            (_, "") => format!("{resource}{dot}{group} is forbidden: {detail}"),
+            _ => format!("{resource}{dot}{group} \"{name}\" is forbidden: {detail}"),
         };
         let (name, group, kind) = (name.to_owned(), group.to_owned(), resource.to_owned());
         let details = Some(Box::new(Details { name, group, kind, ..Details::default() }));
         Self { details, ..Self::new(403, Reason::Forbidden, message) }
     }
 
-    /// 401: nobody knows who asks.
+    /// 401.
     #[must_use]
     pub fn unauthorized() -> Self {
         Self::new(401, Reason::Unauthorized, "Unauthorized")
@@ -221,13 +210,12 @@ impl Status {
         Self::new(500, Reason::InternalError, format!("Internal error occurred: {message}"))
     }
 
-    /// What a client tells itself when no server answers.
+    /// The error that a client synthesises when no server responds.
     #[must_use]
     pub fn no_connection(message: impl Into<String>) -> Self {
         Self::new(0, Reason::NoConnection, message)
     }
 
-    /// Whether it is this reason.
     #[must_use]
     pub fn is(&self, reason: Reason) -> bool {
         self.reason == reason
@@ -241,7 +229,7 @@ impl Status {
         if !self.message.is_empty() {
             value["message"] = json!(self.message);
         }
-        // A deletion that went well names no code. Source: `registry/generic/registry/store.go`, `finalizeDelete`.
+        // A successful deletion has no code. Source: `registry/generic/registry/store.go`, `finalizeDelete`.
         if self.code != 200 {
             value["code"] = json!(self.code);
         }

@@ -1,22 +1,20 @@
-//! Where objects stand in etcd: `/registry/pods/default/web`.
+//! The etcd key layout: `/registry/pods/default/web`.
 //!
 //! Source: the resource prefixes of `pkg/kubeapiserver/default_storage_factory_builder.go`.
 
 use podlab_etcd::{Key, KeyRange};
 use podlab_model::Kind;
 
-/// The key under which podlab keeps who deleted what, last (see [`Record::Deletion`](super::stored::Record)).
+/// A podlab-specific key that records the most recent deletion (see [`Record::Deletion`](super::stored::Record)).
 pub const LAST_DELETION: &str = "/podlab/last-deletion";
 
-/// What the keys of a kind begin with.
 #[must_use]
 pub fn prefix(kind: Kind) -> &'static str {
     kind.info().storage
 }
 
-/// The key of one object.
 #[must_use]
-pub fn of(kind: Kind, namespace: &str, name: &str) -> Key {
+pub fn for_object(kind: Kind, namespace: &str, name: &str) -> Key {
     let prefix = prefix(kind);
     let mut key = String::with_capacity(prefix.len() + namespace.len() + 1 + name.len());
     key.push_str(prefix);
@@ -38,13 +36,13 @@ pub fn range(kind: Kind, namespace: &str) -> KeyRange {
     }
 }
 
-/// The key of a cluster address that a Service has.
+/// The allocation key of a cluster IP.
 #[must_use]
-pub fn address(address: &str) -> Key {
+pub fn cluster_ip(address: &str) -> Key {
     format!("/registry/ipaddresses/{address}").into()
 }
 
-/// The key of a node port that a Service has.
+/// The allocation key of a node port.
 #[must_use]
 pub fn node_port(port: i32) -> Key {
     format!("/registry/ranges/servicenodeports/{port}").into()

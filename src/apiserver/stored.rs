@@ -1,4 +1,4 @@
-//! What the API server stores in etcd: an object and the cause of its last change.
+//! The values that the API server stores in etcd: an object and the cause of its last change.
 //!
 //! The revision of a value is known only once etcd has applied it; as in Kubernetes it is put into
 //! `metadata.resourceVersion` when the value is first read. After that every server and every watch shares that copy.
@@ -15,14 +15,13 @@ use super::managed_fields::Ownership;
 #[derive(Clone, Debug)]
 pub struct Stored(Arc<Inner>);
 
-/// What a value holds.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Record {
-    /// An object.
     Object(Object),
-    /// A cluster address or a node port, and the Service that has it.
+    /// An allocated cluster IP or node port, with the Service that holds it.
     Allocation(ObjectKey),
-    /// Who deleted what, last. A deletion in etcd carries no value, so podlab writes this key in the same transaction.
+    /// The most recently deleted object. An etcd delete has no value to carry its cause, so podlab writes this record in the
+    /// same transaction.
     Deletion(ObjectKey),
 }
 
@@ -30,7 +29,6 @@ pub enum Record {
 struct Inner {
     content: Content,
     cause: CauseId,
-    /// Who manages which fields of the object.
     ownership: Ownership,
     size: u64,
 }
@@ -39,7 +37,7 @@ struct Inner {
 enum Content {
     Object {
         /// The object until it has a revision: it moves into `stamped`, so that no copy is made.
-        fresh: Mutex<Option<Object>>,
+        unstamped: Mutex<Option<Object>>,
         /// The object with its revision. Another fork of the world may apply the same value at another revision; it then
         /// makes a copy of its own.
         stamped: OnceLock<(Revision, Object)>,
@@ -49,31 +47,28 @@ enum Content {
 }
 
 impl Stored {
-    /// A value of which nobody manages anything.
+    /// A value without managed fields.
     #[must_use]
     pub fn new(record: Record, cause: CauseId) -> Self {
-        Self::owned(record, cause, Ownership::default())
+        Self::with_ownership(record, cause, Ownership::default())
     }
 
-    /// An object and who manages its fields.
     #[must_use]
-    pub fn owned(record: Record, cause: CauseId, ownership: Ownership) -> Self {
-        let size = size_of(&record);
+    pub fn with_ownership(record: Record, cause: CauseId, ownership: Ownership) -> Self {
+        let size = estimate_size(&record);
         let content = match record {
-            Record::Object(object) => Content::Object { fresh: Mutex::new(Some(object)), stamped: OnceLock::new() },
+            Record::Object(object) => Content::Object { unstamped: Mutex::new(Some(object)), stamped: OnceLock::new() },
             Record::Allocation(holder) => Content::Allocation(holder),
             Record::Deletion(key) => Content::Deletion(key),
         };
         Self(Arc::new(Inner { content, cause, ownership, size }))
     }
 
-    /// What caused it to be written.
     #[must_use]
     pub fn cause(&self) -> CauseId {
         self.0.cause
     }
 
-    /// Who manages which fields of the object.
     #[must_use]
     pub fn ownership(&self) -> &Ownership {
         &self.0.ownership
@@ -88,7 +83,7 @@ impl Stored {
         }
     }
 
-    /// What was deleted; `None` when it does not tell of a deletion.
+    /// The deleted object, if this is a deletion record.
     #[must_use]
     pub fn deleted(&self) -> Option<&ObjectKey> {
         match &self.0.content {
@@ -97,43 +92,48 @@ impl Stored {
         }
     }
 
-    /// The object as long as nobody has read it, which is never when the transaction that writes it fails.
+    /// The object if it has not been read yet, which always holds when the transaction that wrote it failed.
     #[must_use]
-    pub fn fresh(&self) -> Option<Object> {
-        let Content::Object { fresh, .. } = &self.0.content else { return None };
-        fresh.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    pub fn unstamped(&self) -> Option<Object> {
+        let Content::Object { unstamped, .. } = &self.0.content else { return None };
+        unstamped.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// The object with `revision` as its resourceVersion; `None` when it holds something else.
     #[must_use]
-    pub fn at(&self, revision: Revision) -> Option<Object> {
+    pub fn object_at(&self, revision: Revision) -> Option<Object> {
         let (stamp, object) = self.stamped(revision)?;
         Some(if *stamp == revision { object.clone() } else { with_revision(object, revision) })
     }
 
     /// The object of an entry, with the revision of its last change.
     #[must_use]
+    pub fn read(entry: &KeyValue<Self>) -> Option<Object> {
+        entry.value.object_at(entry.mod_revision)
+    }
+
+    #[deprecated(note = "renamed to `read`")]
     pub fn of(entry: &KeyValue<Self>) -> Option<Object> {
-        entry.value.at(entry.mod_revision)
+        Self::read(entry)
     }
 
-    /// The object of an entry, with its `metadata.managedFields` if they are wanted.
+    /// Like `read`, optionally with `metadata.managedFields`.
     #[must_use]
-    pub fn shown(entry: &KeyValue<Self>, managed_fields: bool) -> Option<Object> {
-        let object = Self::of(entry)?;
-        Some(if managed_fields { entry.value.ownership().shown(object) } else { object })
+    pub fn read_for_response(entry: &KeyValue<Self>, managed_fields: bool) -> Option<Object> {
+        let object = Self::read(entry)?;
+        Some(if managed_fields { entry.value.ownership().with_managed_fields(object) } else { object })
     }
 
-    /// The object of an entry, to look at; its revision may be that of another fork of the world.
+    /// Borrows the object of an entry; its resourceVersion may be from another fork of the world.
     #[must_use]
     pub fn peek(entry: &KeyValue<Self>) -> Option<&Object> {
         entry.value.stamped(entry.mod_revision).map(|(_, object)| object)
     }
 
     fn stamped(&self, revision: Revision) -> Option<&(Revision, Object)> {
-        let Content::Object { fresh, stamped } = &self.0.content else { return None };
+        let Content::Object { unstamped, stamped } = &self.0.content else { return None };
         Some(stamped.get_or_init(|| {
-            let object = fresh.lock().unwrap_or_else(PoisonError::into_inner).take();
+            let object = unstamped.lock().unwrap_or_else(PoisonError::into_inner).take();
             // Nothing else takes it, and this runs once.
             let object = object.expect("an object is fresh until it is stamped");
             (revision, stamp(object, revision))
@@ -141,7 +141,7 @@ impl Stored {
     }
 }
 
-/// Two values are the same when they are one in memory: a value is written once, and shared from then on.
+/// Pointer equality: a value is written once and then shared.
 impl PartialEq for Stored {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
@@ -164,8 +164,8 @@ fn stamp(mut object: Object, revision: Revision) -> Object {
     object
 }
 
-/// Bytes of the protobuf form, roughly: what a typical object of the kind takes, and the data of those that carry any.
-fn size_of(record: &Record) -> u64 {
+/// The approximate protobuf size in bytes: a typical size for the kind, plus data, labels and annotations.
+fn estimate_size(record: &Record) -> u64 {
     let Record::Object(object) = record else { return 64 };
     let typical = match object.kind() {
         Kind::Pod => 2_600,
@@ -175,13 +175,14 @@ fn size_of(record: &Record) -> u64 {
         Kind::Event => 500,
         _ => 300,
     };
-    let texts = |map: &std::collections::BTreeMap<String, String>| -> usize {
+    let map_size = |map: &std::collections::BTreeMap<String, String>| -> usize {
         map.iter().map(|(key, value)| key.len() + value.len()).sum()
     };
     let data = match object {
-        Object::ConfigMap(map) => map.data.as_ref().map_or(0, texts),
+        Object::ConfigMap(map) => map.data.as_ref().map_or(0, map_size),
         Object::Secret(secret) => secret.data.iter().flatten().map(|(key, value)| key.len() + value.0.len()).sum(),
         _ => 0,
     };
-    typical + (data + texts(object.meta().label_map()) + object.meta().annotations.as_ref().map_or(0, texts)) as u64
+    typical
+        + (data + map_size(object.meta().label_map()) + object.meta().annotations.as_ref().map_or(0, map_size)) as u64
 }

@@ -1,8 +1,8 @@
-//! The options of a write as a client gives them, in the URL or in the body of a deletion.
+//! Validation of the options of a write request, from the URL or from the body of a deletion.
 //!
 //! Source: `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `Validate{Create,Update,Patch,Delete}Options`.
 
-use super::field::Errors;
+use super::field_errors::Errors;
 use super::request::Verb;
 use super::status::Status;
 
@@ -12,23 +12,20 @@ const MANAGER_LENGTH_MAX: usize = 128;
 const VALIDATIONS: [&str; 4] = ["", "Ignore", "Strict", "Warn"];
 const POLICIES: [&str; 4] = ["Foreground", "Background", "Orphan", "nil"];
 
-/// What was given, unread.
+/// The raw option values.
 #[derive(Clone, Debug, Default)]
 pub struct WriteOptions<'a> {
-    /// `fieldManager`.
     pub field_manager: &'a str,
     /// Every `dryRun`.
     pub dry_run: Vec<&'a str>,
-    /// `fieldValidation`.
     pub field_validation: &'a str,
     /// `propagationPolicy`, of a deletion.
     pub propagation: Option<&'a str>,
-    /// Whether a deletion says `orphanDependents` too.
-    pub says_orphan: bool,
+    pub has_orphan_dependents: bool,
 }
 
 impl WriteOptions<'_> {
-    /// Whether this is what a write may be told.
+    /// Validates the options for `verb`.
     ///
     /// # Errors
     /// 422 about `CreateOptions`, `UpdateOptions`, `PatchOptions` or `DeleteOptions`.
@@ -59,7 +56,7 @@ impl WriteOptions<'_> {
 
     fn check_propagation(&self, errors: &mut Errors) {
         let Some(policy) = self.propagation else { return };
-        if self.says_orphan {
+        if self.has_orphan_dependents {
             errors.invalid("propagationPolicy", policy, "orphanDependents and deletionPropagation cannot be both set");
         }
         if !POLICIES[..3].contains(&policy) {
@@ -88,18 +85,18 @@ impl WriteOptions<'_> {
 mod tests {
     use super::*;
 
-    fn refusal(verb: Verb, options: &WriteOptions<'_>) -> String {
+    fn rejection(verb: Verb, options: &WriteOptions<'_>) -> String {
         options.check(verb).unwrap_err().message.clone()
     }
 
     #[test]
-    fn wrong_options_are_refused_in_the_servers_words() {
+    fn invalid_options_are_rejected_with_upstream_messages() {
         let options = WriteOptions { dry_run: vec!["yes"], field_validation: "strict", ..WriteOptions::default() };
-        insta::assert_snapshot!(refusal(Verb::Create, &options), @r#"CreateOptions.meta.k8s.io "" is invalid: [dryRun: Unsupported value: ["yes"]: supported values: "All", fieldValidation: Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"]"#);
+        insta::assert_snapshot!(rejection(Verb::Create, &options), @r#"CreateOptions.meta.k8s.io "" is invalid: [dryRun: Unsupported value: ["yes"]: supported values: "All", fieldValidation: Unsupported value: "strict": supported values: "", "Ignore", "Strict", "Warn"]"#);
         let options = WriteOptions { propagation: Some("Never"), ..WriteOptions::default() };
-        insta::assert_snapshot!(refusal(Verb::Delete, &options), @r#"DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Never": supported values: "Foreground", "Background", "Orphan", "nil""#);
+        insta::assert_snapshot!(rejection(Verb::Delete, &options), @r#"DeleteOptions.meta.k8s.io "" is invalid: propagationPolicy: Unsupported value: "Never": supported values: "Foreground", "Background", "Orphan", "nil""#);
         let options = WriteOptions { field_manager: "a\u{7}", ..WriteOptions::default() };
-        insta::assert_snapshot!(refusal(Verb::Update, &options), @r#"UpdateOptions.meta.k8s.io "" is invalid: fieldManager: Invalid value: "a\u0007": invalid character U+0007 (at position 1)"#);
+        insta::assert_snapshot!(rejection(Verb::Update, &options), @r#"UpdateOptions.meta.k8s.io "" is invalid: fieldManager: Invalid value: "a\u0007": invalid character U+0007 (at position 1)"#);
         assert!(options.check(Verb::Get).is_ok());
     }
 }

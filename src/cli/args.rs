@@ -134,9 +134,8 @@ pub enum Dialect {
 }
 
 impl Dialect {
-    /// The same for the machine.
     #[must_use]
-    pub fn of_machine(self) -> script::Dialect {
+    pub fn to_shell_dialect(self) -> script::Dialect {
         match self {
             Self::Dash => script::Dialect::Dash,
             Self::Bash => script::Dialect::Bash,

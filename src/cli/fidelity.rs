@@ -7,14 +7,10 @@ use super::failure::Failure;
 use podlab_model::fidelity::rows;
 use podlab_printers::tabwriter::TableWriter;
 
-/// Prints the table.
-///
-/// # Errors
-/// When nobody reads.
 pub fn fidelity(args: &List, out: &mut dyn Write) -> Result<u8, Failure> {
     match args.output {
         Format::Json => {
-            let text = serde_json::to_string_pretty(&rows()).unwrap_or_default();
+            let text = serde_json::to_string_pretty(&rows()).expect("rows are plain text");
             writeln!(out, "{text}")?;
         }
         Format::Text => {

@@ -1,4 +1,4 @@
-//! `podlab kubectl`: one command in a cluster that lives no longer than it.
+//! `podlab kubectl`: one command in a temporary cluster.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,7 +13,7 @@ use super::failure::Failure;
 use super::sources;
 
 /// A command that goes on for ever (`get -w`, `logs -f`) is ended after this much simulated time.
-const PATIENCE: SimDuration = SimDuration::from_secs(300);
+const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 
 /// Runs one command; its exit code is the command's.
 ///
@@ -29,7 +29,7 @@ pub fn kubectl(args: &args::Kubectl, out: &mut dyn Write) -> Result<u8, Failure>
     }
     let line = args.line.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ");
     let invocation = session.kubectl_with(&line, stdin(&args.line)?);
-    let ended = session.run_until_done(invocation, PATIENCE);
+    let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
     let Some(running) = session.cluster().invocation(invocation) else {
         return Err(Failure::NotMet("the command did not start".into()));
     };
@@ -38,7 +38,7 @@ pub fn kubectl(args: &args::Kubectl, out: &mut dyn Write) -> Result<u8, Failure>
         return Err(Failure::input("`edit` needs the app: podlab play"));
     }
     if !ended {
-        return Err(Failure::NotMet(format!("still running after {PATIENCE} of simulated time")));
+        return Err(Failure::NotMet(format!("still running after {COMMAND_TIME_MAX} of simulated time")));
     }
     Ok(running.exit_code().and_then(|code| u8::try_from(code).ok()).unwrap_or(1))
 }

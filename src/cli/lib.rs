@@ -7,13 +7,14 @@
 
 pub mod args;
 pub mod bench;
-pub mod beside;
 pub mod completions;
+pub mod environment;
 pub mod failure;
 pub mod fidelity;
 pub mod kubectl;
 pub mod lint;
 pub mod list;
+pub mod local_host;
 pub mod play;
 pub mod png;
 pub mod proxies;
@@ -22,7 +23,6 @@ pub mod serve;
 pub mod sh;
 pub mod shot;
 pub mod sources;
-pub mod surroundings;
 pub mod test;
 pub mod timeline;
 pub mod trace;
@@ -48,7 +48,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>, out: &mut dyn Write, 
     };
     match dispatch(parsed, out) {
         Ok(code) => code,
-        // Whoever reads has seen enough: `podlab run … | head`.
+        // The reader has closed the pipe: `podlab run … | head`.
         Err(Failure::Io(error)) if error.kind() == std::io::ErrorKind::BrokenPipe => 0,
         Err(failure) => {
             // If standard error is gone too, there is nobody left to tell.

@@ -13,7 +13,7 @@ use super::args::{Format, Paths};
 use super::failure::Failure;
 use super::{BAD_INPUT, sources};
 
-/// Looks files over; 0 when nothing is wrong.
+/// Returns 0 when no finding is an error.
 ///
 /// # Errors
 /// When a path does not exist or a file cannot be read.

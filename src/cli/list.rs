@@ -7,15 +7,15 @@ use serde_json::json;
 use podlab_scenario::{Language, catalog};
 
 use super::args::{self, Format};
+use super::environment;
 use super::failure::Failure;
-use super::surroundings;
 
 /// Lists the scenarios.
 ///
 /// # Errors
 /// When one does not load.
 pub fn list(args: &args::List, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
-    let language = language.unwrap_or_else(surroundings::language);
+    let language = language.unwrap_or_else(environment::language);
     let all = catalog::all().map_err(Failure::input)?;
     let width = all.iter().map(|scenario| scenario.name().len()).max().unwrap_or(0);
     for scenario in all {

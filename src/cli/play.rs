@@ -7,9 +7,9 @@ use podlab_tui::run::{Options, play as run_app};
 use podlab_tui::theme::Theme;
 
 use super::args;
-use super::beside::Beside;
 use super::failure::Failure;
-use super::{sources, surroundings};
+use super::local_host::LocalHost;
+use super::{environment, sources};
 
 /// Opens the app at home.
 ///
@@ -17,7 +17,7 @@ use super::{sources, surroundings};
 /// When there is no terminal.
 pub fn home(language: Option<Language>) -> Result<u8, Failure> {
     needs_terminal()?;
-    run_app(None, options(1, 1.0, language), Box::<Beside>::default(), false)?;
+    run_app(None, options(1, 1.0, language), Box::<LocalHost>::default(), false)?;
     Ok(0)
 }
 
@@ -31,18 +31,18 @@ pub fn play(args: &args::Play, language: Option<Language>) -> Result<u8, Failure
     }
     let scenario = sources::scenario(&args.scenario)?;
     needs_terminal()?;
-    run_app(Some(scenario), options(args.seed, args.speed, language), Box::<Beside>::default(), args.serve)?;
+    run_app(Some(scenario), options(args.seed, args.speed, language), Box::<LocalHost>::default(), args.serve)?;
     Ok(0)
 }
 
 fn options(seed: u64, speed: f64, language: Option<Language>) -> Options {
-    let asked = language.or_else(|| surroundings::is_chinese().then(surroundings::language));
+    let asked = language.or_else(|| environment::is_chinese().then(environment::language));
     Options {
         seed,
         speed: (speed * 1_000.0) as u64,
         language: asked,
-        progress: surroundings::progress_file(),
-        theme: Theme::detect(surroundings::variable),
+        progress: environment::progress_file(),
+        theme: Theme::detect(environment::variable),
     }
 }
 

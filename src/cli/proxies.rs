@@ -22,8 +22,8 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
     if args.output == Format::Json {
         let row = |services: u64, cost: &ProxyCost| {
             json!({
-                "services": services, "way": cost.way, "records": cost.records,
-                "changeMicros": cost.change.as_micros(), "firstPacketMicros": cost.first_packet.as_micros(),
+                "services": services, "way": cost.method, "records": cost.rule_count,
+                "changeMicros": cost.sync_time.as_micros(), "firstPacketMicros": cost.first_packet_latency.as_micros(),
             })
         };
         let rows: Vec<_> = sizes
@@ -35,8 +35,8 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
     let mut table = vec![["SERVICES", "WAY", "RECORDS", "ONE CHANGE", "FIRST PACKET"].map(str::to_owned).to_vec()];
     for (services, costs) in sizes {
         table.extend(costs.iter().map(|cost| {
-            let (change, first) = (shown(cost.change), shown(cost.first_packet));
-            vec![services.to_string(), cost.way.to_owned(), cost.records.to_string(), change, format!("+{first}")]
+            let (change, first) = (format_duration(cost.sync_time), format_duration(cost.first_packet_latency));
+            vec![services.to_string(), cost.method.to_owned(), cost.rule_count.to_string(), change, format!("+{first}")]
         }));
     }
     write!(out, "{}", TableWriter::new().rows(&table))?;
@@ -48,7 +48,7 @@ pub fn proxies(args: &args::Proxies, out: &mut dyn Write) -> Result<u8, Failure>
 }
 
 /// In the unit that fits.
-fn shown(span: SimDuration) -> String {
+fn format_duration(span: SimDuration) -> String {
     match span.as_micros() {
         micros @ 0..1_000 => format!("{micros}us"),
         micros @ 1_000..1_000_000 => format!("{}.{}ms", micros / 1_000, micros % 1_000 / 100),

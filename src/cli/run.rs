@@ -17,7 +17,7 @@ use super::failure::Failure;
 use super::sources;
 use super::timeline::Timeline;
 
-/// How much simulated time passes between two looks for something to print.
+/// New events are printed after each slice of simulated time.
 const SLICE: SimDuration = SimDuration::from_secs(1);
 
 /// Runs a scenario; 0 when every goal is reached.

@@ -10,19 +10,19 @@ use podlab_cluster::{ClusterSpec, NodePool};
 use podlab_model::time;
 use podlab_scenario::{Command as ScriptCommand, Scenario};
 use podlab_session::{Session, SessionError};
-use podlab_wire::gate::Door;
 use podlab_wire::identity::Identity;
 use podlab_wire::server::Server;
-use podlab_wire::{bare, gate, kubeconfig, serving};
+use podlab_wire::session_channel::SessionSender;
+use podlab_wire::{bare, kubeconfig, serving, session_channel};
 
 use super::args;
 use super::failure::Failure;
-use super::{sources, surroundings};
+use super::{environment, sources};
 
-/// How long before the present a bare cluster is born, so that it has come up when it is first asked.
+/// The clock of a served cluster starts this long before the real time, so that the two agree once it has booted.
 const BOOT_SECONDS: i64 = 25;
 
-/// Serves until it is told to stop.
+/// Serves until SIGTERM or Ctrl-C.
 ///
 /// # Errors
 /// When there is no such scenario, the cluster cannot be built, the address cannot be had or the kubeconfig not be written.
@@ -33,11 +33,11 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     session.disable_checkpoints();
     let address = args.listen.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0)));
     let identity = Identity::new(address.ip()).map_err(Failure::input)?;
-    let (door, mut gate) = gate::open();
-    let server = Server::start(address, &identity, door.clone()).map_err(|error| {
+    let (sender, mut receiver) = session_channel::open();
+    let server = Server::start(address, &identity, sender.clone()).map_err(|error| {
         Failure::input(format!("cannot listen at {address}: {error}; give another address with --listen"))
     })?;
-    let path = args.kubeconfig.clone().unwrap_or_else(surroundings::kubeconfig_file);
+    let path = args.kubeconfig.clone().unwrap_or_else(environment::kubeconfig_file);
     let url = format!("https://{}", reachable(server.address()));
     kubeconfig::write(&path, &kubeconfig::text(&identity, &url)).map_err(|error| {
         Failure::input(format!("cannot write {}: {error}; give another path with --kubeconfig", path.display()))
@@ -48,20 +48,20 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     out.flush()?;
     let stop = Arc::new(AtomicBool::new(false));
     stop_on_signal(&stop)?;
-    read_faults(door);
-    serving::serve(&mut session, &mut gate, args.speed, &stop);
+    read_faults(sender);
+    serving::serve(&mut session, &mut receiver, args.speed, &stop);
     Ok(0)
 }
 
 fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     if let Some(name) = &args.scenario {
-        return sources::scenario(name).map(born_now);
+        return sources::scenario(name).map(starting_now);
     }
     let mut spec = ClusterSpec {
         control_planes: args.control_planes,
         control_plane_nodes: false,
         nodes: vec![pool(args)],
-        born: Some(birth()),
+        born: Some(start_time()),
         addons: args.addons.clone(),
         ..ClusterSpec::default()
     };
@@ -77,18 +77,18 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     bare::scenario(&spec).map(Arc::new).map_err(Failure::input)
 }
 
-/// A scenario that does not say when it plays, plays now.
-fn born_now(scenario: Arc<Scenario>) -> Arc<Scenario> {
+/// Gives the real time to a scenario that names no start time.
+fn starting_now(scenario: Arc<Scenario>) -> Arc<Scenario> {
     if scenario.spec().cluster.born.is_some() {
         return scenario;
     }
     let mut scenario = Scenario::clone(&scenario);
-    Arc::make_mut(&mut scenario.file).spec.cluster.born = Some(birth());
+    Arc::make_mut(&mut scenario.file).spec.cluster.born = Some(start_time());
     Arc::new(scenario)
 }
 
 fn pool(args: &args::Serve) -> NodePool {
-    let images = bare::IMAGES.map(str::to_owned).to_vec();
+    let images = bare::DEFAULT_IMAGES.map(str::to_owned).to_vec();
     let mut pool = NodePool { count: args.nodes, images, ..NodePool::default() };
     // One node of a bare cluster is node-1 too.
     for (resource, amount) in [("cpu", &args.node_cpu), ("memory", &args.node_memory), ("pods", &args.node_pods)] {
@@ -102,7 +102,7 @@ fn pool(args: &args::Serve) -> NodePool {
     clippy::disallowed_methods,
     reason = "the birth of a served cluster is an input of the run, taken from the clock once"
 )]
-fn birth() -> String {
+fn start_time() -> String {
     let now = time::Timestamp::now().as_second() - BOOT_SECONDS;
     time::Timestamp::from_second(now).unwrap_or_default().to_string()
 }
@@ -137,12 +137,12 @@ fn stop_on_signal(stop: &Arc<AtomicBool>) -> Result<(), Failure> {
 }
 
 /// Faults come in as lines: `node-down node-1`.
-fn read_faults(door: Door) {
+fn read_faults(sender: SessionSender) {
     let read = move || {
         for line in std::io::stdin().lock().lines().map_while(Result::ok) {
             let line = line.trim().to_owned();
             if !line.is_empty() {
-                door.act(move |session| break_something(session, &line));
+                sender.act(move |session| inject_fault(session, &line));
             }
         }
     };
@@ -151,9 +151,9 @@ fn read_faults(door: Door) {
 }
 
 #[expect(clippy::print_stderr, reason = "a line that cannot be carried out is answered where errors go")]
-fn break_something(session: &mut Session, line: &str) {
-    // Whoever drives a cluster from outside means the kubelet by `node-down`; `NodeDown` takes the power away.
-    let spoken = line.split_once(' ').map_or_else(
+fn inject_fault(session: &mut Session, line: &str) {
+    // On standard input `node-down` stops only the kubelet; `NodeDown` powers the machine off.
+    let fault = line.split_once(' ').map_or_else(
         || line.to_owned(),
         |(word, rest)| match word {
             "node-down" => format!("StopComponent kubelet {rest}"),
@@ -161,7 +161,7 @@ fn break_something(session: &mut Session, line: &str) {
             _ => line.to_owned(),
         },
     );
-    let outcome = ScriptCommand::parse(&format!("fault {spoken}")).and_then(|command| match command {
+    let outcome = ScriptCommand::parse(&format!("fault {fault}")).and_then(|command| match command {
         ScriptCommand::Fault(fault) => session.fault(fault).map_err(|error| error.to_string()),
         _ => Err("not a fault".to_owned()),
     });

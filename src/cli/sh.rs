@@ -37,7 +37,7 @@ fn script(args: &args::Sh) -> Result<Script, Failure> {
         }
         (None, None) => return Err(Failure::input("no script; podlab sh FILE or podlab sh -c 'echo hello'")),
     };
-    let dialect = args.dialect.map(args::Dialect::of_machine);
+    let dialect = args.dialect.map(args::Dialect::to_shell_dialect);
     Ok(Script { text, file, arguments, dialect, signals: args.signal.clone(), timeout: args.until })
 }
 

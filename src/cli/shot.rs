@@ -12,7 +12,7 @@ use podlab_tui::theme::{Colours, Glyphs, Theme};
 use super::args;
 use super::failure::Failure;
 use super::png::png;
-use super::{sources, surroundings};
+use super::{environment, sources};
 
 /// Saves a screen.
 ///
@@ -25,7 +25,7 @@ pub fn shot(args: &args::Shot, language: Option<Language>, out: &mut dyn Write) 
         return Err(Failure::input(format!("{file}: a screen is saved as .svg, .png or .txt")));
     }
     let scenario = args.scenario.as_deref().map(sources::scenario).transpose()?;
-    let plain = surroundings::variable("NO_COLOR").is_some_and(|value| !value.is_empty());
+    let plain = environment::variable("NO_COLOR").is_some_and(|value| !value.is_empty());
     let colours = if plain { Colours::None } else { Colours::True };
     let buffer = draw(Screenshot {
         scenario,

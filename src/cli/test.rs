@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde_json::json;
 
 use podlab_scenario::load;
-use podlab_scenario::test::{Report, test as prove};
+use podlab_scenario::test::{Report, test as test_scenario};
 
 use super::args::{Format, Paths};
 use super::failure::Failure;
@@ -24,7 +24,7 @@ pub fn test(args: &Paths, out: &mut dyn Write) -> Result<u8, Failure> {
     let texts = lint::texts(&args.paths)?;
     for (file, text) in &texts {
         let scenario = Arc::new(load(file, text).map_err(Failure::input)?);
-        let report = prove(&scenario, SEED);
+        let report = test_scenario(&scenario, SEED);
         all_passed &= report.is_passed();
         print(&report, args.output, out)?;
     }

@@ -32,18 +32,18 @@ impl Timeline {
     pub fn print(&mut self, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         let (revision, events) = run.cluster().events_after(self.revision);
         self.revision = revision;
-        let events = events.into_iter().filter(|(at, event)| self.is_told(*at, event));
+        let events = events.into_iter().filter(|(at, event)| self.is_relevant(*at, event));
         let mut lines: Vec<(SimTime, String)> = events.map(|(at, event)| (at, self.event(at, &event))).collect();
         let entries = &run.transcript()[self.entries..];
         lines.extend(entries.iter().map(|entry| (entry.at, self.entry(entry))));
         self.entries += entries.len();
-        // What was done stands before what came of it at the same instant.
+        // The sort is stable: lines of one instant keep their order.
         lines.sort_by_key(|(at, _)| *at);
         lines.iter().try_for_each(|(_, line)| writeln!(out, "{line}"))
     }
 
-    /// How the cluster itself came up before the learner arrived is no news: the story begins with what it is about.
-    fn is_told(&self, at: SimTime, event: &Event) -> bool {
+    /// Leaves out the events of the cluster's own start-up.
+    fn is_relevant(&self, at: SimTime, event: &Event) -> bool {
         let about = &event.involved_object;
         let is_machinery = matches!(about.kind.as_deref().unwrap_or_default(), "Node" | "Lease")
             || about.namespace.as_deref() == Some("kube-system");

@@ -14,8 +14,8 @@ use super::args::{self, Format};
 use super::failure::Failure;
 use super::{NOT_MET, sources};
 
-/// A kubectl command before the trace has this long.
-const PATIENCE: SimDuration = SimDuration::from_secs(300);
+/// For each command of `--after`.
+const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 
 /// Traces the request; the exit code says whether it arrives.
 ///
@@ -33,7 +33,7 @@ pub fn trace(args: &args::Trace, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
     for line in &args.after {
         let invocation = session.kubectl(line.strip_prefix("kubectl ").unwrap_or(line));
-        session.run_until_done(invocation, PATIENCE);
+        session.run_until_done(invocation, COMMAND_TIME_MAX);
     }
     session.run_for(args.at);
     let trace = session.cluster().trace_url(&source, &target).map_err(Failure::input)?;

@@ -164,7 +164,7 @@ impl Ctx<'_> {
 
     /// Records an action of this component in the trace, and makes it the cause of what follows.
     pub fn record(&mut self, verb: &'static str, object: impl Into<Arc<str>>, text: impl Into<Arc<str>>) -> CauseId {
-        if self.trace.is_on() {
+        if self.trace.is_recording() {
             let actor = Arc::clone(&self.identity.actor);
             let (object, text) = (object.into(), text.into());
             self.cause = self.trace.record(Cause { parent: self.cause, at: self.now, actor, verb, object, text });

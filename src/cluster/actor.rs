@@ -1,15 +1,14 @@
-//! An actor: a process that lives on the API, as the cluster keeps it: who it is, where it runs, whether it runs.
+//! Actors: the processes that are API clients, with their identity, host and run state.
 
 use podlab_apiserver::Caller;
 use podlab_client::{Ctx, EffectBuffer, Identity};
 use podlab_engine::{CauseId, SimTime, Stream, Trace};
 
-/// The number of an actor; also its [`Caller`] number.
+/// Index of an actor; also its [`Caller`] number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ActorId(pub u32);
 
 impl ActorId {
-    /// As API servers know it.
     #[must_use]
     pub fn caller(self) -> Caller {
         Caller(self.0)
@@ -19,60 +18,54 @@ impl ActorId {
 /// What kind of process is behind an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// The scheduler of this master.
+    /// kube-scheduler, by control plane node index.
     Scheduler(usize),
-    /// The controller manager of this master.
+    /// kube-controller-manager, by control plane node index.
     ControllerManager(usize),
-    /// The kubelet of this machine.
+    /// A kubelet, by node index.
     Kubelet(usize),
-    /// What fills the network's tables: kube-proxy and DNS, told once for all machines.
+    /// The informers of kube-proxy and DNS, shared by all nodes.
     Network,
-    /// The hook that writes the first objects.
+    /// The post-start hook that creates the initial objects.
     Bootstrap,
-    /// The provisioner of volumes.
     Provisioner,
-    /// What finds out whether groups that others serve can be reached; a part of kube-apiserver.
+    /// The APIService availability controller, a part of kube-apiserver.
     ApiServices,
-    /// The metrics server with this number.
+    /// A metrics server, by index.
     MetricsServer(usize),
-    /// The door with this number: a controller for load balancers or Ingresses.
-    Door(usize),
-    /// The agents of the network plugin that hold packets against policies, told once for all machines.
+    /// A load-balancer controller, ingress controller or DNS server, by index.
+    NetworkAddon(usize),
+    /// The network plugin's NetworkPolicy agent, shared by all nodes.
     PolicyAgent,
-    /// A kubectl that someone started.
+    /// A kubectl process, by invocation number.
     Kubectl(u64),
-    /// A program outside that sends requests of its own.
-    Outside,
+    /// An API client outside the cluster.
+    External,
 }
 
-/// What the cluster keeps of a process.
+/// The cluster's bookkeeping for one process.
 #[derive(Clone, Debug)]
 pub struct Actor {
-    /// Its number.
     pub id: ActorId,
-    /// What it is.
     pub role: Role,
-    /// Who it says it is.
     pub identity: Identity,
-    /// Where it puts what it wants done.
-    pub desk: EffectBuffer,
-    /// Its random numbers.
+    /// Effects that the process has requested and the cluster has yet to apply.
+    pub effects: EffectBuffer,
     pub random: Stream,
-    /// Whether it runs.
     pub is_up: bool,
-    /// How often it was started: what was meant for an earlier life does not reach this one.
-    pub life: u32,
+    /// Incremented on every stop, so that messages for an earlier incarnation are dropped.
+    pub incarnation: u32,
     /// The API server it is connected to.
     pub server: Option<usize>,
-    /// How often it has ended by itself since it last ran well, for its restart back-off.
+    /// Exits since the last stable run; determines the restart back-off.
     pub crashes: u32,
-    /// When it was started last.
+    /// Time of the latest start.
     pub started_at: SimTime,
 }
 
 impl Actor {
-    /// What it sees of the world while it is called.
-    pub(super) fn surroundings<'a>(&'a mut self, now: SimTime, cause: CauseId, trace: &'a mut Trace) -> Ctx<'a> {
-        Ctx { now, cause, random: &mut self.random, trace, identity: &self.identity, desk: &mut self.desk }
+    /// The context passed to the component's handlers.
+    pub(super) fn context<'a>(&'a mut self, now: SimTime, cause: CauseId, trace: &'a mut Trace) -> Ctx<'a> {
+        Ctx { now, cause, random: &mut self.random, trace, identity: &self.identity, desk: &mut self.effects }
     }
 }

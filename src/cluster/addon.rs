@@ -1,5 +1,5 @@
-//! What can be installed beside Kubernetes itself, when a cluster is made. The objects are those that its own project publishes, so
-//! that an add-on may as well be installed later, by applying its manifest.
+//! Add-ons that can be installed at cluster creation. The objects are those published upstream, so an add-on can also be
+//! installed later by applying its manifest.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -11,38 +11,41 @@ use podlab_network::CLUSTER_DOMAIN;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum Addon {
-    /// What `kubectl top` and the HorizontalPodAutoscaler ask. It trusts the kubelets' own certificates, as it has to in a cluster
-    /// that kubeadm has made.
+    /// Serves `kubectl top` and the HorizontalPodAutoscaler. Accepts the kubelets' self-signed certificates, as it must in a
+    /// kubeadm cluster.
     MetricsServer,
-    /// What watched clusters before: Heapster, which is retired, with InfluxDB behind it.
+    /// Heapster, the retired metrics collector, with InfluxDB as its sink.
     Heapster,
-    /// Heapster alone, without anything behind it.
+    /// Heapster without a sink.
     HeapsterStandalone,
-    /// CoreDNS as Pods, with its Corefile in a ConfigMap, as kubeadm installs it. Without it the cluster answers names by itself.
+    /// CoreDNS as Pods, with its Corefile in a ConfigMap, as kubeadm installs it. Without it, a built-in resolver answers DNS
+    /// queries.
     #[serde(rename = "coredns")]
     CoreDns,
-    /// What clusters had before 1.3: kube2sky hears of Services and writes their names into an etcd, SkyDNS reads them there.
+    /// The cluster DNS before Kubernetes 1.3: kube2sky watches Services and writes records to an etcd, from which SkyDNS serves
+    /// them.
     #[serde(rename = "skydns")]
     SkyDns,
-    /// A cache of names on every node, between Pods and CoreDNS.
+    /// A DNS cache on every node, between Pods and CoreDNS.
     #[serde(rename = "node-local-dns")]
     NodeLocalDns,
-    /// Prometheus with a reloader beside it, and the exporter of the balancer before the cluster, in the namespace `monitoring`.
+    /// Prometheus with a config-reloader sidecar, and an exporter for the external load balancer, in the namespace
+    /// `monitoring`.
     Prometheus,
-    /// MetalLB, which gives Services of type LoadBalancer addresses. It has no pool of addresses yet: write an `IPAddressPool`.
+    /// MetalLB, which assigns addresses to Services of type LoadBalancer. It comes without a pool: create an `IPAddressPool`.
     Metallb,
-    /// The Ingress controller that most clusters had, with its class `nginx` and a Service of type LoadBalancer.
+    /// The ingress-nginx controller, with its class `nginx` and a Service of type LoadBalancer.
     IngressNginx,
     /// HAProxy as an Ingress controller, with its class `haproxy` and a Service of type LoadBalancer.
     HaproxyIngress,
-    /// The kinds of the Gateway API, which nobody follows by itself.
+    /// The Gateway API CRDs, without a controller.
     GatewayApi,
-    /// Traefik, which follows Gateways; it needs `gateway-api`, and a GatewayClass with the controller `traefik.io/gateway-controller`.
+    /// Traefik as a Gateway controller; it needs `gateway-api`, and a GatewayClass with the controller
+    /// `traefik.io/gateway-controller`.
     Traefik,
 }
 
 impl Addon {
-    /// The file of its objects.
     #[must_use]
     pub fn manifest(self) -> &'static str {
         match self {
@@ -61,15 +64,15 @@ impl Addon {
         }
     }
 
-    /// Its objects in a cluster with this domain; a test holds that the file can be read.
+    /// The add-on's objects, with the cluster domain substituted. A test checks that every manifest parses.
     #[must_use]
     pub fn objects(self, domain: &str) -> Vec<Object> {
-        objects_of(&self.manifest().replace(CLUSTER_DOMAIN, domain))
+        parse_manifest(&self.manifest().replace(CLUSTER_DOMAIN, domain))
     }
 }
 
-/// The objects of a manifest that is known to be right.
-pub(super) fn objects_of(manifest: &str) -> Vec<Object> {
+/// Parses a bundled manifest, skipping invalid documents.
+pub(super) fn parse_manifest(manifest: &str) -> Vec<Object> {
     let documents = yaml::read("addon.yaml", manifest).unwrap_or_default();
     let object = |document: yaml::Document| {
         let text = |field: &str| document.value.get(field).and_then(serde_json::Value::as_str).unwrap_or_default();
@@ -84,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_manifests_can_be_read_to_the_end() {
+    fn every_manifest_document_parses() {
         let all = [
             Addon::MetricsServer,
             Addon::Heapster,

@@ -1,4 +1,4 @@
-//! Add-ons at work: a metrics server lives while its process runs, asks the kubelets, and answers what an API server hands on.
+//! Runs metrics-server: scrapes the kubelets and serves the requests that the API aggregation layer proxies to it.
 
 use std::sync::Arc;
 
@@ -14,17 +14,16 @@ use podlab_monitoring::metrics_server::unavailable;
 use podlab_monitoring::{Batch, MetricsServer, Point};
 
 use super::actor::{ActorId, Role};
-use super::world::Cluster;
+use super::state::Cluster;
 
-/// What the program of such a container calls itself in the catalogue.
+/// The component name in the image catalogue.
 const COMPONENT: &str = "metrics-server";
-/// Where kubelets listen.
 const KUBELET_PORT: u16 = 10250;
 
 /// A metrics server that runs, or has run, in a container.
 #[derive(Clone, Debug)]
 pub(super) struct MetricsProcess {
-    worker: usize,
+    node_index: usize,
     container: ContainerId,
     actor: ActorId,
     pub(super) server: MetricsServer,
@@ -32,58 +31,58 @@ pub(super) struct MetricsProcess {
 }
 
 impl Cluster {
-    /// A container has started: if it is an add-on, its logic begins.
-    pub(super) fn on_container_started(&mut self, worker: usize, container: ContainerId, cause: CauseId) {
-        let entry = &self.workers[worker];
+    /// Starts the add-on logic for a container that runs a known component.
+    pub(super) fn on_container_started(&mut self, node_index: usize, container: ContainerId, cause: CauseId) {
+        let entry = &self.nodes[node_index];
         match entry.machine.component_of(container) {
             Some(COMPONENT) => {}
-            Some(super::heapster::COMPONENT) => return self.begin_heapster(worker, container),
-            Some(super::prometheus::COMPONENT) => return self.begin_prometheus(worker, container),
-            Some(door) if super::doors::COMPONENTS.contains(&door) || super::dns::COMPONENTS.contains(&door) => {
-                let door = door.to_owned();
-                return self.begin_door(worker, container, &door, cause);
+            Some(super::heapster::COMPONENT) => return self.start_heapster(node_index, container),
+            Some(super::prometheus::COMPONENT) => return self.start_prometheus(node_index, container),
+            Some(component)
+                if super::network_addons::COMPONENTS.contains(&component)
+                    || super::dns::COMPONENTS.contains(&component) =>
+            {
+                let component = component.to_owned();
+                return self.start_network_addon(node_index, container, &component, cause);
             }
             Some(agent) if super::plugins::COMPONENTS.contains(&agent) => {
-                return self.on_plugin_started(worker, container, cause);
+                return self.on_plugin_started(node_index, container, cause);
             }
             _ => return,
         }
         let Some(running) = entry.machine.container(container) else { return };
         let server = MetricsServer::new(running.argv.iter().map(String::as_str));
         let role = Role::MetricsServer(self.metrics_servers.len());
-        let Some((actor, _)) = self.add_pod_actor(worker, container, role, COMPONENT) else { return };
-        self.metrics_servers.push(MetricsProcess { worker, container, actor, server, is_ready: false });
-        self.call(actor, cause, None);
+        let Some((actor, _)) = self.add_pod_actor(node_index, container, role, COMPONENT) else { return };
+        self.metrics_servers.push(MetricsProcess { node_index, container, actor, server, is_ready: false });
+        self.call_actor(actor, cause, None);
     }
 
-    /// Whether the process of an add-on still runs.
     pub(super) fn is_metrics_server_up(&self, index: usize) -> bool {
-        self.runs(&self.metrics_servers[index])
+        self.is_metrics_process_running(&self.metrics_servers[index])
     }
 
-    /// Makes a round over all kubelets if one is due.
-    pub(super) fn make_round(&mut self, index: usize) {
-        if let Some(nodes) = self.metrics_servers[index].server.take_round() {
-            self.ask_kubelets(index, &nodes);
+    pub(super) fn scrape_if_due(&mut self, index: usize) {
+        if let Some(nodes) = self.metrics_servers[index].server.take_due_scrape() {
+            self.scrape_kubelets(index, &nodes);
         }
     }
 
-    fn runs(&self, process: &MetricsProcess) -> bool {
-        let worker = &self.workers[process.worker];
-        let state = worker.machine.container(process.container).map(|container| container.state);
-        worker.is_on && state == Some(ContainerState::Running)
+    fn is_metrics_process_running(&self, process: &MetricsProcess) -> bool {
+        let node = &self.nodes[process.node_index];
+        let state = node.machine.container(process.container).map(|container| container.state);
+        node.is_on && state == Some(ContainerState::Running)
     }
 
-    /// One round over all kubelets.
-    fn ask_kubelets(&mut self, index: usize, nodes: &[Arc<Node>]) {
-        let MetricsProcess { worker, container, actor, .. } = self.metrics_servers[index];
+    fn scrape_kubelets(&mut self, index: usize, nodes: &[Arc<Node>]) {
+        let MetricsProcess { node_index, container, actor, .. } = self.metrics_servers[index];
         let (now, mut batch) = (self.now, Batch::default());
         for node in nodes {
-            match self.ask_kubelet(index, actor, node) {
-                Ok(told) => add(&mut batch, &node.metadata.name().into(), &told),
+            match self.scrape_kubelet(index, actor, node) {
+                Ok(metrics) => add_to_batch(&mut batch, &node.metadata.name().into(), &metrics),
                 Err(error) => {
                     let line = format!("\"Failed to scrape node\" err={error:?} node=\"{}\"", node.metadata.name());
-                    self.worker_mut(worker).machine.say(now, container, &line);
+                    self.node_mut(node_index).machine.write_component_log(now, container, &line);
                 }
             }
         }
@@ -91,27 +90,27 @@ impl Cluster {
         process.server.store(batch);
         let is_ready = process.server.is_ready();
         if std::mem::replace(&mut process.is_ready, is_ready) != is_ready {
-            self.worker_mut(worker).machine.set_component_ready(now, container, is_ready);
+            self.node_mut(node_index).machine.set_component_ready(now, container, is_ready);
         }
-        self.set_machine_wake(worker);
+        self.schedule_machine_wake(node_index);
     }
 
-    /// What a kubelet tells a metrics server; the error is that of Go's HTTP client.
-    fn ask_kubelet(&mut self, index: usize, actor: ActorId, node: &Node) -> Result<ResourceMetrics, String> {
+    /// Fetches `/metrics/resource`. Errors are worded like those of Go's HTTP client.
+    fn scrape_kubelet(&mut self, index: usize, actor: ActorId, node: &Node) -> Result<ResourceMetrics, String> {
         let name = node.metadata.name();
         let addresses = node.status.as_ref().and_then(|status| status.addresses.as_deref()).unwrap_or_default();
         let address = addresses.iter().find(|one| one.type_ == "InternalIP").map_or(name, |one| one.address.as_str());
-        let failed = |why: &str| Err(format!("Get \"https://{address}:{KUBELET_PORT}/metrics/resource\": {why}"));
+        let failed = |reason: &str| Err(format!("Get \"https://{address}:{KUBELET_PORT}/metrics/resource\": {reason}"));
         let host = Arc::clone(&self.actors[actor.0 as usize].identity.host);
-        let Some(there) = self.worker_by_name.get(name).copied() else { return failed("no route to host") };
-        if !self.workers[there].is_on || !self.reaches(&host, name) {
+        let Some(target) = self.node_by_name.get(name).copied() else { return failed("no route to host") };
+        if !self.nodes[target].is_on || !self.can_reach(&host, name) {
             return failed("context deadline exceeded");
         }
-        if !self.actors[self.workers[there].actor.0 as usize].is_up {
+        if !self.actors[self.nodes[target].actor.0 as usize].is_up {
             return failed(&format!("dial tcp {address}:{KUBELET_PORT}: connect: connection refused"));
         }
         // A kubelet signs its certificate itself unless its configuration says `serverTLSBootstrap`.
-        if !self.metrics_servers[index].server.is_trusting() {
+        if !self.metrics_servers[index].server.skips_tls_verify() {
             return failed(&format!(
                 "tls: failed to verify certificate: x509: cannot validate certificate for {address} because it doesn't contain any \
                  IP SANs"
@@ -121,14 +120,14 @@ impl Cluster {
             return Err("request failed, status: \"403 Forbidden\"".to_owned());
         }
         let now = self.now;
-        let entry = self.worker_mut(there);
+        let entry = self.node_mut(target);
         Ok(entry.kubelet.resource_metrics(&mut entry.machine, now))
     }
 
-    /// The kubelet asks the API whether whoever calls may get `nodes/metrics`.
+    /// The kubelet's authorization check: whether the caller may get `nodes/metrics`.
     fn may_read_metrics(&self, actor: ActorId, node: &str) -> bool {
         let user = &self.actors[actor.0 as usize].identity.user;
-        let asked = Attributes {
+        let attributes = Attributes {
             user,
             verb: "get",
             group: "",
@@ -140,48 +139,57 @@ impl Cluster {
             path: "",
         };
         let credentials = Credentials { user: Arc::clone(user), ..Credentials::default() };
-        self.authorize(&credentials, &asked).is_some_and(|verdict| verdict.is_ok())
+        self.authorize(&credentials, &attributes).is_some_and(|verdict| verdict.is_ok())
     }
 
-    /// An API server hands a request on to the Service of an add-on.
-    pub(super) fn hand_to_service(
+    /// Proxies a request for an aggregated API to the add-on's Service.
+    pub(super) fn proxy_to_service(
         &mut self,
         caller: ActorId,
-        ticket: CallId,
+        call_id: CallId,
         service: (Arc<str>, Arc<str>),
         cause: CauseId,
         delay: SimDuration,
     ) {
-        let Some(request) = self.open.remove(&(caller, ticket)).and_then(|open| open.request) else { return };
+        let Some(request) = self.open_requests.remove(&(caller, call_id)).and_then(|open| open.request) else { return };
         let outcome = match self.metrics_server_behind(&service) {
             Some(index) => {
-                let there = self.workers[self.metrics_servers[index].worker].name.clone();
-                let way = self.latency("", &there) * 2;
-                let outcome = self.metrics_servers[index].server.answer(&request, self.now + way).map(Into::into);
-                return self.deliver(caller, cause, Incoming::Response { ticket, outcome }, delay + way);
+                let target = self.nodes[self.metrics_servers[index].node_index].name.clone();
+                let round_trip = self.latency("", &target) * 2;
+                let outcome = self.metrics_servers[index].server.serve(&request, self.now + round_trip).map(Into::into);
+                return self.deliver(
+                    caller,
+                    cause,
+                    Incoming::Response { ticket: call_id, outcome },
+                    delay + round_trip,
+                );
             }
             None => Err(unavailable(verb_of(&request), request.kind)),
         };
-        self.deliver(caller, cause, Incoming::Response { ticket, outcome }, delay);
+        self.deliver(caller, cause, Incoming::Response { ticket: call_id, outcome }, delay);
     }
 
-    /// A metrics server to which a Service leads.
+    /// The first running, reachable metrics server among the Service's ready endpoints.
     fn metrics_server_behind(&self, service: &(Arc<str>, Arc<str>)) -> Option<usize> {
         let version = self.network.1.table().newest(service)?;
-        let leads = |process: &MetricsProcess| {
-            let machine = &self.workers[process.worker].machine;
+        let is_backend = |process: &MetricsProcess| {
+            let machine = &self.nodes[process.node_index].machine;
             let sandbox = machine.container(process.container).and_then(|container| machine.sandbox(container.sandbox));
             let ip = sandbox.and_then(|sandbox| sandbox.config.ip);
-            let behind = version.endpoints.iter().find(|one| one.is_ready && ip == Some(one.ip));
-            let port = behind.and_then(|one| one.ports.values().next().copied());
+            let endpoint = version.endpoints.iter().find(|one| one.is_ready && ip == Some(one.ip));
+            let port = endpoint.and_then(|one| one.ports.values().next().copied());
             let (Some(ip), Some(port)) = (ip, port) else { return false };
-            let reaches = self.masters.iter().any(|master| {
-                let way = self.way(&self.sender_on(&master.name), (ip, port).into(), &mut self.traffic_random.clone());
-                matches!(way.end, super::way::End::Arrives(..))
+            let is_reachable = self.control_plane_nodes.iter().any(|control_plane| {
+                let path = self.tcp_path(
+                    &self.sender_on(&control_plane.name),
+                    (ip, port).into(),
+                    &mut self.traffic_random.clone(),
+                );
+                matches!(path.end, super::connection_path::PathEnd::Arrives(..))
             });
-            self.runs(process) && reaches
+            self.is_metrics_process_running(process) && is_reachable
         };
-        self.metrics_servers.iter().position(leads)
+        self.metrics_servers.iter().position(is_backend)
     }
 }
 
@@ -193,15 +201,15 @@ fn verb_of(request: &Request) -> &'static str {
     }
 }
 
-fn add(batch: &mut Batch, node: &Arc<str>, told: &ResourceMetrics) {
+fn add_to_batch(batch: &mut Batch, node: &Arc<str>, metrics: &ResourceMetrics) {
     let point = |counters: &Counters| Point {
         started_at: counters.started_at,
-        at: told.at,
+        at: metrics.at,
         cpu: counters.cpu,
         memory: counters.memory,
     };
-    batch.nodes.insert(Arc::clone(node), point(&told.node));
-    for container in &told.containers {
+    batch.nodes.insert(Arc::clone(node), point(&metrics.node));
+    for container in &metrics.containers {
         let pod = batch.pods.entry((Arc::clone(&container.namespace), Arc::clone(&container.pod))).or_default();
         pod.insert(Arc::clone(&container.name), point(&container.counters));
     }

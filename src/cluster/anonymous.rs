@@ -1,6 +1,6 @@
-//! What an API server says to a program that comes without a client of its own: `curl -k https://kubernetes`.
+//! The API server's responses to anonymous HTTP requests, such as `curl -k https://kubernetes`.
 //!
-//! **Not modelled.** Everything that has a group or a version: the server says so.
+//! **Not modelled.** Paths under `/api` and `/apis`, which return 501.
 
 use std::sync::Arc;
 
@@ -10,18 +10,17 @@ use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse, OutgoingResult
 use podlab_model::KUBERNETES_VERSION;
 
 /// Names that the certificate of every API server has. Source: kubeadm, `cmd/kubeadm/app/util/pkiutil/pki_helpers.go`.
-const NAMES: [&str; 5] =
+const CERTIFICATE_NAMES: [&str; 5] =
     ["kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local", "10.96.0.1"];
 
-/// The answer to a request.
-pub(super) fn answer(request: &HttpRequest, server: &str) -> OutgoingResult {
+pub(super) fn respond(request: &HttpRequest, server: &str) -> OutgoingResult {
     if request.tls.is_none() {
         // Source: Go's `net/http/server.go`.
         let body = b"Client sent an HTTP request to an HTTPS server.\n".as_slice().into();
         return OutgoingResult::Http(HttpResponse::plain(400, Vec::new(), body));
     }
     let path = request.path.split('?').next().unwrap_or("/");
-    let refused = |code: u16, reason: &str, message: String| {
+    let failure = |code: u16, reason: &str, message: String| {
         let status = json!({
             "kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "message": message, "reason": reason,
             "details": {}, "code": code,
@@ -38,14 +37,14 @@ pub(super) fn answer(request: &HttpRequest, server: &str) -> OutgoingResult {
         }
         _ if path.starts_with("/api") => {
             let message = "podlab: programs in Pods do not reach the API over HTTP yet; kubectl does";
-            refused(501, "NotImplemented", message.to_owned())
+            failure(501, "NotImplemented", message.to_owned())
         }
         _ => {
             let message = format!("forbidden: User \"system:anonymous\" cannot get path \"{path}\"");
-            refused(403, "Forbidden", message)
+            failure(403, "Forbidden", message)
         }
     };
-    let names = NAMES.iter().copied().chain([server]).map(str::to_owned).collect();
+    let names = CERTIFICATE_NAMES.iter().copied().chain([server]).map(str::to_owned).collect();
     let (subject, issuer) = ("CN=kube-apiserver".to_owned(), "CN=kubernetes".to_owned());
     let certificate = Certificate { subject, issuer, names, valid: (0, i64::MAX) };
     let headers = vec![("Content-Type".to_owned(), "application/json".to_owned())];

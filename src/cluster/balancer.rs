@@ -1,8 +1,7 @@
-//! The load balancer in front of the API servers: asks each for `/readyz` and sends new connections to those that answer.
+//! The load balancer in front of the API servers: polls `/readyz` and sends new connections to the healthy ones.
 //!
-//! Models what HAProxy with kubeadm's recommended configuration does: a check every [`CHECK_PERIOD`], out after
-//! [`FALL`] failures, in after [`RISE`] successes; and `option redispatch` with `retries 1`: a connection that a server does not
-//! take is given to the next one, once.
+//! Models HAProxy with kubeadm's recommended configuration: a check every [`CHECK_PERIOD`], down after [`FALL`] failures, up
+//! after [`RISE`] successes; and `option redispatch` with `retries 1`: a refused connection is retried once on the next server.
 //!
 //! **Not modelled.** The five seconds (`timeout connect`) until HAProxy gives up a machine that does not answer at all.
 
@@ -10,12 +9,11 @@ use podlab_engine::SimDuration;
 
 /// Time between two checks. Source: kubeadm's HA considerations, `option httpchk`, `inter 10s` is HAProxy's default of 2 s.
 pub const CHECK_PERIOD: SimDuration = SimDuration::from_secs(2);
-/// Failures until a server is taken out. Source: HAProxy's default `fall 3`.
+/// Consecutive failures that mark a server down. Source: HAProxy's default `fall 3`.
 const FALL: u8 = 3;
-/// Successes until it is taken in again. Source: HAProxy's default `rise 2`.
+/// Consecutive successes that mark it up again. Source: HAProxy's default `rise 2`.
 const RISE: u8 = 2;
 
-/// What the balancer knows of its servers.
 #[derive(Clone, Debug)]
 pub struct Balancer {
     servers: Vec<Backend>,
@@ -24,46 +22,45 @@ pub struct Balancer {
 
 #[derive(Clone, Debug)]
 struct Backend {
-    is_in: bool,
+    is_healthy: bool,
     streak: u8,
 }
 
 impl Balancer {
-    /// A balancer in front of `count` servers, all taken to be well.
+    /// All `count` servers start out healthy.
     #[must_use]
     pub fn new(count: usize) -> Self {
-        Self { servers: vec![Backend { is_in: true, streak: 0 }; count], next: 0 }
+        Self { servers: vec![Backend { is_healthy: true, streak: 0 }; count], next: 0 }
     }
 
-    /// Takes in the result of a check; says whether the server was taken in or out by it.
-    pub fn checked(&mut self, server: usize, is_ready: bool) -> bool {
+    /// Records a health check result and returns whether the server's state changed.
+    pub fn record_check(&mut self, server: usize, is_ready: bool) -> bool {
         let backend = &mut self.servers[server];
-        if backend.is_in == is_ready {
+        if backend.is_healthy == is_ready {
             backend.streak = 0;
             return false;
         }
         backend.streak += 1;
-        let turned = backend.streak >= if is_ready { RISE } else { FALL };
-        if turned {
-            backend.is_in = is_ready;
+        let changed = backend.streak >= if is_ready { RISE } else { FALL };
+        if changed {
+            backend.is_healthy = is_ready;
             backend.streak = 0;
         }
-        turned
+        changed
     }
 
-    /// The server for a new connection, in turn among those that are in.
+    /// Picks a healthy server, round robin.
     pub fn pick(&mut self) -> Option<usize> {
         let count = self.servers.len();
         let chosen =
-            (0..count).map(|offset| (self.next + offset) % count).find(|&server| self.servers[server].is_in)?;
+            (0..count).map(|offset| (self.next + offset) % count).find(|&server| self.servers[server].is_healthy)?;
         self.next = (chosen + 1) % count;
         Some(chosen)
     }
 
-    /// Whether it sends connections to this server.
     #[must_use]
-    pub fn is_in(&self, server: usize) -> bool {
-        self.servers[server].is_in
+    pub fn is_healthy(&self, server: usize) -> bool {
+        self.servers[server].is_healthy
     }
 }
 
@@ -75,17 +72,17 @@ mod tests {
     fn a_server_leaves_after_three_failures_and_returns_after_two_successes() {
         let mut balancer = Balancer::new(2);
         assert_eq!((balancer.pick(), balancer.pick(), balancer.pick()), (Some(0), Some(1), Some(0)));
-        assert_eq!((0..3).map(|_| balancer.checked(1, false)).collect::<Vec<_>>(), [false, false, true]);
+        assert_eq!((0..3).map(|_| balancer.record_check(1, false)).collect::<Vec<_>>(), [false, false, true]);
         assert_eq!((balancer.pick(), balancer.pick()), (Some(0), Some(0)));
-        assert_eq!((0..2).map(|_| balancer.checked(1, true)).collect::<Vec<_>>(), [false, true]);
-        assert!(balancer.is_in(1));
+        assert_eq!((0..2).map(|_| balancer.record_check(1, true)).collect::<Vec<_>>(), [false, true]);
+        assert!(balancer.is_healthy(1));
     }
 
     #[test]
-    fn with_no_server_in_there_is_nowhere_to_go() {
+    fn pick_returns_none_without_a_healthy_server() {
         let mut balancer = Balancer::new(1);
         (0..3).for_each(|_| {
-            balancer.checked(0, false);
+            balancer.record_check(0, false);
         });
         assert_eq!(balancer.pick(), None);
     }

@@ -1,4 +1,4 @@
-//! Booting: a spec becomes machines, processes and a first minute of the agenda.
+//! Cluster boot: builds the machines and processes of a spec and schedules their start.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -12,7 +12,7 @@ use podlab_engine::{Agenda, CauseId, Seed, SimDuration, SimTime, Trace};
 use podlab_etcd::{Member, MemberId, QUOTA_DEFAULT, Settings, Store};
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine};
-use podlab_model::web_token::Key;
+use podlab_model::jwt::Key;
 use podlab_monitoring::ApiServices;
 use podlab_network::Network;
 use podlab_scheduler::Scheduler;
@@ -22,29 +22,29 @@ use podlab_storage::{Provisioner, VolumeBackend};
 use super::actor::{Actor, ActorId, Role};
 use super::balancer::Balancer;
 use super::bootstrap::Bootstrap;
-use super::dns::Names;
-use super::doors::Doors;
-use super::etcd_link::Room;
+use super::control_plane_node::ControlPlaneNode;
+use super::dns::BuiltInDns;
+use super::etcd_link::EffectBuffers;
+use super::external::ExternalClients;
 use super::fabric::Fabric;
-use super::hardware::{kubelet_config, machine_config, master_address, master_pool, worker_address};
-use super::master::Master;
-use super::outside::Outside;
+use super::hardware::{control_plane_address, control_plane_pool, kubelet_config, machine_config, worker_address};
+use super::network_addons::NetworkAddons;
+use super::node::ClusterNode;
 use super::plugins;
 use super::signal::Signal;
 use super::spec::{ClusterSpec, NodePool, SpecError};
+use super::state::Cluster;
 use super::static_pods;
-use super::worker::Worker;
-use super::world::Cluster;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
 const START_DELAY: SimDuration = SimDuration::from_millis(20);
 
 impl Cluster {
-    /// Builds a cluster and puts the start of every part on its agenda; nothing has happened yet.
+    /// Builds a cluster and schedules the start of every component, without running anything.
     ///
     /// # Errors
-    /// When the spec describes no cluster that can be built.
+    /// If the spec is invalid.
     pub fn boot(
         spec: ClusterSpec,
         catalogue: Arc<Catalogue>,
@@ -55,20 +55,20 @@ impl Cluster {
         let delays = spec.delays;
         let placeholder = ActorId(0);
         let mut cluster = Self {
-            now: spec.birth(),
+            now: spec.start_time(),
             agenda: Agenda::new(),
             seed,
             trace: Trace::new(recording),
-            masters: Vec::new(),
-            workers: Vec::new(),
-            worker_by_name: BTreeMap::new(),
+            control_plane_nodes: Vec::new(),
+            nodes: Vec::new(),
+            node_by_name: BTreeMap::new(),
             actors: Vec::new(),
             balancer: Balancer::new(spec.control_planes as usize),
-            room: Room::default(),
+            effect_buffers: EffectBuffers::default(),
             network: (placeholder, Network::new(SimDuration::from_micros(delays.proxy), spec.kube_proxy.clone())),
             provisioner: (placeholder, Provisioner::new()),
             bootstrap: Bootstrap::new(
-                (0..spec.control_planes as usize).map(master_address).collect(),
+                (0..spec.control_planes as usize).map(control_plane_address).collect(),
                 spec.network
                     .iter()
                     .filter_map(|network| network.plugin)
@@ -84,20 +84,20 @@ impl Cluster {
             volumes: VolumeBackend::default(),
             loads: Vec::new(),
             fabric: Fabric::new(&spec),
-            doors: Doors::default(),
-            names: Names::new(&spec, &KubeletConfig::new("", worker_address(0)).host_dns),
+            network_addons: NetworkAddons::default(),
+            dns: BuiltInDns::new(&spec, &KubeletConfig::new("", worker_address(0)).host_dns),
             traffic_random: seed.stream("traffic"),
-            cut_off: BTreeSet::new(),
-            open: BTreeMap::new(),
+            partitioned: BTreeSet::new(),
+            open_requests: BTreeMap::new(),
             namespace: "default".into(),
             invocations: BTreeMap::new(),
-            written: Vec::new(),
-            outside: Outside::default(),
-            questions: super::etcdctl::Questions::default(),
+            written_files: Vec::new(),
+            external: ExternalClients::default(),
+            etcdctl_requests: super::etcdctl::EtcdctlRequests::default(),
             steps: 0,
             spec: Arc::new(spec),
         };
-        cluster.add_masters();
+        cluster.add_control_plane_nodes();
         cluster.add_actor(
             Role::Bootstrap,
             "kube-apiserver",
@@ -122,29 +122,30 @@ impl Cluster {
             "system:serviceaccount:kube-system:podlab-disk",
             &[],
         );
-        cluster.add_workers(&catalogue);
+        cluster.add_nodes(&catalogue);
         let groups = ["system:masters"];
         cluster.add_actor(Role::ApiServices, "kube-aggregator", "kube-aggregator", "", "system:apiserver", &groups);
         cluster.start_everything();
         Ok(cluster)
     }
 
-    fn add_masters(&mut self) {
-        let names: Vec<String> = self.spec.master_names().collect();
+    fn add_control_plane_nodes(&mut self) {
+        let names: Vec<String> = self.spec.control_plane_names().collect();
         let ids: Vec<MemberId> = (1..=names.len() as u64).map(MemberId).collect();
         let settings = Settings { fsync: SimDuration::from_micros(self.spec.delays.disk), ..Settings::default() };
         let key = signing_key(self.seed);
         for (index, name) in names.iter().enumerate() {
-            let scheduler = self.add_leader(Role::Scheduler(index), "kube-scheduler", name);
-            let manager = self.add_leader(Role::ControllerManager(index), "kube-controller-manager", name);
+            let scheduler = self.add_leader_elected_actor(Role::Scheduler(index), "kube-scheduler", name);
+            let manager =
+                self.add_leader_elected_actor(Role::ControllerManager(index), "kube-controller-manager", name);
             let random = self.seed.stream(&format!("kube-apiserver {name}"));
             let server = ApiServer::new(name.as_str(), random);
             let server = server.with_modes(&self.spec.authorization).with_signing_key(key.as_bytes());
             let server = server.with_feature_gates(self.spec.feature_gates);
             let mut etcd = Member::bootstrap(ids[index], &ids, Store::new(), settings, self.seed);
-            // The specification was checked.
+            // The spec has been validated.
             etcd.set_quota(self.spec.etcd_quota_bytes().unwrap_or(QUOTA_DEFAULT));
-            self.masters.push(Master {
+            self.control_plane_nodes.push(ControlPlaneNode {
                 name: name.as_str().into(),
                 etcd,
                 server,
@@ -153,14 +154,14 @@ impl Cluster {
                 is_on: true,
                 etcd_is_up: true,
                 server_is_up: true,
-                server_life: 0,
+                server_incarnation: 0,
                 etcd_wake_at: None,
                 server_wake_at: None,
             });
         }
     }
 
-    fn add_leader(&mut self, role: Role, program: &str, host: &str) -> ActorId {
+    fn add_leader_elected_actor(&mut self, role: Role, program: &str, host: &str) -> ActorId {
         let actor = if self.spec.control_planes > 1 { format!("{program} {host}") } else { program.to_owned() };
         self.add_actor(role, &actor, program, host, &format!("system:{program}"), &[])
     }
@@ -182,10 +183,10 @@ impl Cluster {
             id,
             role,
             identity,
-            desk: EffectBuffer::default(),
+            effects: EffectBuffer::default(),
             random: self.seed.stream(&format!("{actor} {}", id.0)),
             is_up: false,
-            life: 0,
+            incarnation: 0,
             server: None,
             crashes: 0,
             started_at: SimTime::ZERO,
@@ -193,7 +194,7 @@ impl Cluster {
         id
     }
 
-    /// A process for someone outside who runs kubectl.
+    /// Adds the actor of a kubectl invocation.
     pub(super) fn add_kubectl(&mut self, invocation: u64, actor: &str) -> ActorId {
         let id =
             self.add_actor(Role::Kubectl(invocation), actor, "kubectl", "", "kubernetes-admin", &["system:masters"]);
@@ -201,25 +202,25 @@ impl Cluster {
         id
     }
 
-    fn add_workers(&mut self, catalogue: &Arc<Catalogue>) {
+    fn add_nodes(&mut self, catalogue: &Arc<Catalogue>) {
         let spec = Arc::clone(&self.spec);
         if spec.control_plane_nodes {
-            for (index, name) in spec.master_names().enumerate() {
-                let pool = master_pool();
+            for (index, name) in spec.control_plane_names().enumerate() {
+                let pool = control_plane_pool();
                 let manifests = static_pods::manifests();
-                self.add_worker(&name, master_address(index), &pool, &manifests, catalogue);
+                self.add_node(&name, control_plane_address(index), &pool, &manifests, catalogue);
             }
         }
         let mut number = 0;
         for pool in &spec.nodes {
             for name in pool.names() {
-                self.add_worker(&name, worker_address(number), pool, &[], catalogue);
+                self.add_node(&name, worker_address(number), pool, &[], catalogue);
                 number += 1;
             }
         }
     }
 
-    fn add_worker(
+    fn add_node(
         &mut self,
         name: &str,
         address: IpAddr,
@@ -228,7 +229,7 @@ impl Cluster {
         catalogue: &Arc<Catalogue>,
     ) {
         let groups = ["system:nodes"];
-        let index = self.workers.len();
+        let index = self.nodes.len();
         let actor = self.add_actor(
             Role::Kubelet(index),
             &format!("kubelet {name}"),
@@ -240,19 +241,19 @@ impl Cluster {
         let mut machine = Machine::new(machine_config(name, pool), Arc::clone(catalogue));
         // kubeadm pulls the images of the control plane before it writes the manifests (`preflight`, `ImagePullCheck`).
         for manifest in manifests {
-            // An image that the catalogue lacks is pulled like any other, and its Pod says so.
+            // An image missing from the catalogue is pulled normally, and the Pod reports the failure.
             drop(machine.preload_image(&manifest.image));
             static_pods::install(manifest, &mut machine);
         }
         for image in &pool.images {
-            // One that the catalogue lacks has to be pulled, and its Pod says so.
+            // An image missing from the catalogue is pulled normally, and the Pod reports the failure.
             drop(machine.import_image(image));
         }
         let network = NodeNetwork { is_missing: self.spec.network.is_some(), ..NodeNetwork::default() };
         let cluster_domain = self.spec.dns.domain.as_str().into();
         let config = KubeletConfig { network, cluster_domain, ..kubelet_config(name, address, pool) };
         let config = Arc::new(config);
-        let worker = Worker {
+        let node = ClusterNode {
             name: name.into(),
             actor,
             kubelet: Kubelet::new(Arc::clone(&config)),
@@ -261,36 +262,36 @@ impl Cluster {
             is_on: true,
             wake_at: None,
             sockets: BTreeMap::new(),
-            execs: BTreeMap::new(),
+            streams: BTreeMap::new(),
         };
-        self.worker_by_name.insert(name.into(), index);
-        self.workers.push(Arc::new(worker));
+        self.node_by_name.insert(name.into(), index);
+        self.nodes.push(Arc::new(node));
     }
 
     fn start_everything(&mut self) {
-        for master in 0..self.masters.len() {
-            self.boot_etcd(master);
+        for control_plane in 0..self.control_plane_nodes.len() {
+            self.boot_etcd(control_plane);
         }
-        for master in 0..self.masters.len() {
-            self.boot_server(master);
+        for control_plane in 0..self.control_plane_nodes.len() {
+            self.boot_server(control_plane);
         }
         for index in 0..self.actors.len() {
-            // Not all at the same instant: machines are switched on one after another.
+            // Stagger the starts, as machines are powered on one after another.
             let actor = &self.actors[index];
-            // The hooks of kube-apiserver run before anything else finds it.
+            // kube-apiserver's post-start hooks run before any client connects.
             let delay = if actor.role == Role::Bootstrap { HOOKS_DELAY } else { START_DELAY };
             let after = delay + SimDuration::from_micros(137 * index as u64);
-            let signal = Signal::Start { actor: actor.id, life: actor.life };
-            self.after(after, signal);
+            let signal = Signal::Start { actor: actor.id, incarnation: actor.incarnation };
+            self.schedule_after(after, signal);
         }
-        self.after(super::balancer::CHECK_PERIOD, Signal::BalancerCheck);
+        self.schedule_after(super::balancer::CHECK_PERIOD, Signal::BalancerCheck);
     }
 
-    /// A process begins a new life, with an empty memory.
-    pub(super) fn on_start(&mut self, id: ActorId, life: u32) {
+    /// Starts a process with fresh in-memory state.
+    pub(super) fn on_start(&mut self, id: ActorId, incarnation: u32) {
         let now = self.now;
         let actor = &mut self.actors[id.0 as usize];
-        if actor.is_up || actor.life != life {
+        if actor.is_up || actor.incarnation != incarnation {
             return;
         }
         let host_is_on = |cluster: &Self, host: &str| host.is_empty() || cluster.is_on(host);
@@ -301,45 +302,47 @@ impl Cluster {
         let actor = &mut self.actors[id.0 as usize];
         actor.is_up = true;
         actor.started_at = now;
-        if life > 0 {
+        if incarnation > 0 {
             match role {
-                Role::Scheduler(master) => self.masters[master].scheduler.1 = new_scheduler(&self.spec),
-                Role::ControllerManager(master) => {
-                    self.masters[master].manager.1 = new_manager(&self.spec, self.seed);
+                Role::Scheduler(control_plane) => {
+                    self.control_plane_nodes[control_plane].scheduler.1 = new_scheduler(&self.spec)
+                }
+                Role::ControllerManager(control_plane) => {
+                    self.control_plane_nodes[control_plane].manager.1 = new_manager(&self.spec, self.seed);
                 }
                 _ => {}
             }
         }
-        self.call(id, CauseId::NONE, None);
+        self.call_actor(id, CauseId::NONE, None);
     }
 
-    /// The kubelet of a machine begins a new life; what runs on the machine it finds there.
-    pub(super) fn boot_kubelet(&mut self, worker: usize) {
-        let config = Arc::clone(&self.workers[worker].config);
-        self.worker_mut(worker).kubelet = Kubelet::new(config);
-        let id = self.workers[worker].actor;
-        let life = self.actors[id.0 as usize].life;
-        self.on_start(id, life);
+    /// Starts a fresh kubelet, which recovers the running containers from its machine.
+    pub(super) fn boot_kubelet(&mut self, node_index: usize) {
+        let config = Arc::clone(&self.nodes[node_index].config);
+        self.node_mut(node_index).kubelet = Kubelet::new(config);
+        let id = self.nodes[node_index].actor;
+        let incarnation = self.actors[id.0 as usize].incarnation;
+        self.on_start(id, incarnation);
     }
 }
 
 /// The configuration was checked with the rest of the specification.
 fn new_scheduler(spec: &ClusterSpec) -> Scheduler {
-    let configured = spec.scheduler.as_ref().and_then(|told| Scheduler::configured(told).ok());
+    let configured = spec.scheduler.as_ref().and_then(|config| Scheduler::configured(config).ok());
     configured.unwrap_or_default()
 }
 
-/// What tokens of ServiceAccounts are signed with, by the API servers and the controller managers alike.
+/// The ServiceAccount token signing key, shared by the API servers and controller managers.
 fn signing_key(seed: Seed) -> String {
     seed.stream("service account signing key").uuid()
 }
 
 fn new_manager(spec: &ClusterSpec, seed: Seed) -> ControllerManager {
-    let workers: usize = spec.nodes.iter().map(|pool| pool.count as usize).sum();
-    let mut options = podlab_controllers::Options::for_nodes(workers + spec.control_planes as usize);
+    let worker_count: usize = spec.nodes.iter().map(|pool| pool.count as usize).sum();
+    let mut options = podlab_controllers::Options::for_nodes(worker_count + spec.control_planes as usize);
     options.signing_key = Key::new(signing_key(seed).as_bytes());
-    let mut all = podlab_controllers::all(&options);
-    // Part of kube-controller-manager, as upstream, though it belongs to the disks: it shares the cache of Pods.
-    all.push(Box::new(AttachDetach::default()));
-    ControllerManager::with(all)
+    let mut controllers = podlab_controllers::all(&options);
+    // Defined in the storage crate, but runs in kube-controller-manager as upstream does, sharing its Pod cache.
+    controllers.push(Box::new(AttachDetach::default()));
+    ControllerManager::with(controllers)
 }

@@ -1,5 +1,4 @@
-//! The objects that every cluster begins with: a post-start hook of kube-apiserver writes them, through the same door as
-//! everyone.
+//! The kube-apiserver post-start hook that creates a cluster's initial objects through ordinary API requests.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -10,21 +9,18 @@ use podlab_engine::SimDuration;
 use podlab_model::Object;
 
 /// How long the hook waits before it tries again. Source: the RBAC and scheduling hooks of kube-apiserver poll every second.
-const RETRY: SimDuration = SimDuration::from_secs(1);
+const RETRY_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
-/// Writes the objects that every cluster begins with.
 #[derive(Clone, Debug, Default)]
 pub struct Bootstrap {
     /// Where the API servers listen.
     servers: Vec<IpAddr>,
-    /// What the add-ons of the cluster consist of.
     addons: Vec<Object>,
-    asked: BTreeMap<CallId, Object>,
+    pending: BTreeMap<CallId, Object>,
     failed: Vec<Object>,
 }
 
 impl Bootstrap {
-    /// The hook of a cluster whose API servers listen at these addresses and that has these add-ons.
     #[must_use]
     pub fn new(servers: Vec<IpAddr>, addons: Vec<Object>) -> Self {
         Self { servers, addons, ..Self::default() }
@@ -32,7 +28,7 @@ impl Bootstrap {
 
     fn create(&mut self, object: Object, ctx: &mut Ctx<'_>) {
         let request = ctx.request_with(Verb::Create, object.clone());
-        self.asked.insert(ctx.send(request), object);
+        self.pending.insert(ctx.send(request), object);
     }
 }
 
@@ -45,11 +41,11 @@ impl Component for Bootstrap {
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         match incoming {
-            Incoming::Response { ticket, outcome } => {
-                let Some(object) = self.asked.remove(&ticket) else { return };
+            Incoming::Response { ticket: call_id, outcome } => {
+                let Some(object) = self.pending.remove(&call_id) else { return };
                 if outcome.is_err_and(|status| !status.is(Reason::AlreadyExists)) {
                     if self.failed.is_empty() {
-                        ctx.timer(RETRY, Timer::new(0, 0));
+                        ctx.timer(RETRY_INTERVAL, Timer::new(0, 0));
                     }
                     self.failed.push(object);
                 }

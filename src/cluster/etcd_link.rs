@@ -1,21 +1,21 @@
-//! etcd and the API servers beside it: proposals there, results and changes back, messages between the members.
+//! Connects each etcd member to its API server and its peers: proposals, results, watch events and Raft messages.
 
 use podlab_apiserver::{self, ApiServer, Stored};
 use podlab_engine::{CauseId, SimTime};
 use podlab_etcd::{Effect, MemberId, Message};
 
 use super::signal::Signal;
-use super::world::Cluster;
+use super::state::Cluster;
 
-/// Room for effects on their way, kept from one call to the next: there is one at almost every step.
+/// Reused between calls to avoid an allocation at almost every step.
 #[derive(Debug, Default)]
-pub(super) struct Room {
+pub(super) struct EffectBuffers {
     from_etcd: Vec<Effect<Stored>>,
     from_server: Vec<podlab_apiserver::Effect>,
 }
 
-/// It is empty between two steps.
-impl Clone for Room {
+/// The buffers are empty between steps, so there is nothing to copy.
+impl Clone for EffectBuffers {
     fn clone(&self) -> Self {
         Self::default()
     }
@@ -23,49 +23,49 @@ impl Clone for Room {
 
 impl Cluster {
     pub(super) fn on_etcd_message(&mut self, from: MemberId, to: usize, message: Message<Stored>) {
-        if self.masters[to].etcd_runs() {
+        if self.control_plane_nodes[to].is_etcd_running() {
             self.with_etcd(to, |member, now, out| member.receive(now, from, message, out));
         }
     }
 
-    pub(super) fn on_etcd_wake(&mut self, master: usize) {
-        if !due(&mut self.masters[master].etcd_wake_at, self.now) {
+    pub(super) fn on_etcd_wake(&mut self, control_plane: usize) {
+        if !take_due_wake(&mut self.control_plane_nodes[control_plane].etcd_wake_at, self.now) {
             return;
         }
-        if self.masters[master].etcd_runs() {
-            self.with_etcd(master, |member, now, out| member.wake(now, out));
+        if self.control_plane_nodes[control_plane].is_etcd_running() {
+            self.with_etcd(control_plane, |member, now, out| member.wake(now, out));
         }
     }
 
     pub(super) fn on_server_wake(&mut self, server: usize) {
-        if !due(&mut self.masters[server].server_wake_at, self.now) {
+        if !take_due_wake(&mut self.control_plane_nodes[server].server_wake_at, self.now) {
             return;
         }
-        if self.masters[server].server_runs() {
+        if self.control_plane_nodes[server].is_server_running() {
             self.with_server(server, ApiServer::wake);
         }
     }
 
-    /// Calls a member and carries out what it wants.
+    /// Calls an etcd member and applies the resulting effects.
     pub(super) fn with_etcd(
         &mut self,
-        master: usize,
+        control_plane: usize,
         call: impl FnOnce(&mut podlab_etcd::Member<Stored>, SimTime, &mut Vec<Effect<Stored>>),
     ) {
-        let mut room = std::mem::take(&mut self.room);
-        call(&mut self.masters[master].etcd, self.now, &mut room.from_etcd);
-        self.settle(master, room);
+        let mut buffers = std::mem::take(&mut self.effect_buffers);
+        call(&mut self.control_plane_nodes[control_plane].etcd, self.now, &mut buffers.from_etcd);
+        self.drain_effects(control_plane, buffers);
     }
 
-    /// Calls a server and carries out what it wants.
+    /// Calls an API server and applies the resulting effects.
     pub(super) fn with_server(
         &mut self,
         server: usize,
         call: impl FnOnce(&mut ApiServer, &mut podlab_apiserver::Ctx<'_>),
     ) {
-        let mut room = std::mem::take(&mut self.room);
-        self.call_server(server, &mut room.from_server, call);
-        self.settle(server, room);
+        let mut buffers = std::mem::take(&mut self.effect_buffers);
+        self.call_server(server, &mut buffers.from_server, call);
+        self.drain_effects(server, buffers);
     }
 
     fn call_server(
@@ -74,65 +74,75 @@ impl Cluster {
         effects: &mut Vec<podlab_apiserver::Effect>,
         call: impl FnOnce(&mut ApiServer, &mut podlab_apiserver::Ctx<'_>),
     ) {
-        let master = &mut self.masters[server];
-        let store = master.etcd.store();
+        let control_plane = &mut self.control_plane_nodes[server];
+        let store = control_plane.etcd.store();
         let mut ctx = podlab_apiserver::Ctx { now: self.now, store, trace: &mut self.trace, effects };
-        call(&mut master.server, &mut ctx);
+        call(&mut control_plane.server, &mut ctx);
     }
 
-    /// Passes effects to and fro between a member and its server until both are quiet.
-    fn settle(&mut self, master: usize, room: Room) {
-        let Room { mut from_etcd, mut from_server } = room;
+    /// Exchanges effects between a member and its API server until neither produces more.
+    fn drain_effects(&mut self, control_plane: usize, buffers: EffectBuffers) {
+        let EffectBuffers { mut from_etcd, mut from_server } = buffers;
         while !(from_etcd.is_empty() && from_server.is_empty()) {
             for effect in from_etcd.drain(..) {
-                self.on_etcd_effect(master, effect, &mut from_server);
+                self.on_etcd_effect(control_plane, effect, &mut from_server);
             }
             for effect in from_server.drain(..) {
-                self.on_server_effect(master, effect, &mut from_etcd);
+                self.on_server_effect(control_plane, effect, &mut from_etcd);
             }
         }
-        self.room = Room { from_etcd, from_server };
-        self.set_wakes(master);
+        self.effect_buffers = EffectBuffers { from_etcd, from_server };
+        self.schedule_wakes(control_plane);
     }
 
-    fn on_etcd_effect(&mut self, master: usize, effect: Effect<Stored>, out: &mut Vec<podlab_apiserver::Effect>) {
-        let Some(effect) = self.take_etcdctl_effect(master, effect) else { return };
+    fn on_etcd_effect(
+        &mut self,
+        control_plane: usize,
+        effect: Effect<Stored>,
+        out: &mut Vec<podlab_apiserver::Effect>,
+    ) {
+        let Some(effect) = self.take_etcdctl_effect(control_plane, effect) else { return };
         match effect {
-            Effect::Send { to, message } => self.send_etcd_message(master, to, message),
+            Effect::Send { to, message } => self.send_etcd_message(control_plane, to, message),
             Effect::RoleChanged { role, term, leader } => {
-                let name = format!("etcd {}", self.masters[master].name);
-                let follows = leader
+                let name = format!("etcd {}", self.control_plane_nodes[control_plane].name);
+                let leader_text = leader
                     .map_or_else(|| "no leader".to_owned(), |leader| format!("leader {}", self.member_name(leader)));
                 self.record(
                     CauseId::NONE,
                     &name,
                     "election",
                     "",
-                    &format!("{} in term {term}, {follows}", format!("{role:?}").to_lowercase()),
+                    &format!("{} in term {term}, {leader_text}", format!("{role:?}").to_lowercase()),
                 );
             }
             Effect::Removed => {}
-            effect if !self.masters[master].server_runs() => drop(effect),
-            Effect::Done { request, result } => {
-                self.call_server(master, out, |server, ctx| server.on_done(request, result, ctx))
+            effect if !self.control_plane_nodes[control_plane].is_server_running() => drop(effect),
+            Effect::TxnDone { request, result } => {
+                self.call_server(control_plane, out, |server, ctx| server.on_txn_result(request, result, ctx))
             }
             Effect::ReadReady { request, result } => {
-                self.call_server(master, out, |server, ctx| server.on_read_ready(request, result, ctx));
+                self.call_server(control_plane, out, |server, ctx| server.on_read_ready(request, result, ctx));
             }
-            Effect::Answered { request, result } => {
-                self.call_server(master, out, |server, ctx| server.on_answered(request, result, ctx));
+            Effect::AdminDone { request, result } => {
+                self.call_server(control_plane, out, |server, ctx| server.on_etcd_response(request, result, ctx));
             }
             Effect::Applied { revision, events } => {
-                self.call_server(master, out, |server, ctx| server.on_applied(revision, &events, ctx));
+                self.call_server(control_plane, out, |server, ctx| server.on_applied(revision, &events, ctx));
             }
-            Effect::SnapshotInstalled { .. } => self.call_server(master, out, ApiServer::on_snapshot),
-            Effect::WatchesCancelled => self.call_server(master, out, ApiServer::on_watches_cancelled),
+            Effect::SnapshotInstalled { .. } => self.call_server(control_plane, out, ApiServer::on_snapshot),
+            Effect::WatchesCancelled => self.call_server(control_plane, out, ApiServer::on_watches_cancelled),
         }
     }
 
-    fn on_server_effect(&mut self, master: usize, effect: podlab_apiserver::Effect, out: &mut Vec<Effect<Stored>>) {
+    fn on_server_effect(
+        &mut self,
+        control_plane: usize,
+        effect: podlab_apiserver::Effect,
+        out: &mut Vec<Effect<Stored>>,
+    ) {
         let now = self.now;
-        let member = &mut self.masters[master].etcd;
+        let member = &mut self.control_plane_nodes[control_plane].etcd;
         match effect {
             podlab_apiserver::Effect::Propose { request, txn } => member.propose(now, request, txn, out),
             podlab_apiserver::Effect::ReadIndex { request } => member.read_index(now, request, out),
@@ -140,53 +150,56 @@ impl Cluster {
                 member.lease_grant(now, request, (lease, ttl), out)
             }
             podlab_apiserver::Effect::Compact { request, revision } => member.compact(now, request, revision, out),
-            podlab_apiserver::Effect::Call(call) => self.call_webhook(master, *call),
-            other => self.send_back(master, other),
+            podlab_apiserver::Effect::CallWebhook(call) => self.call_webhook(control_plane, *call),
+            other => self.send_to_caller(control_plane, other),
         }
     }
 
     fn send_etcd_message(&mut self, from: usize, to: MemberId, message: Message<Stored>) {
-        let Some(index) = self.masters.iter().position(|master| master.etcd.id() == to) else { return };
-        let (here, there) = (&self.masters[from].name, &self.masters[index].name);
-        if self.reaches(here, there) {
-            let delay = self.latency(here, there);
-            let from = self.masters[from].etcd.id();
-            self.after(delay, Signal::EtcdMessage { from, to: index, message: Box::new(message) });
+        let Some(index) = self.control_plane_nodes.iter().position(|control_plane| control_plane.etcd.id() == to)
+        else {
+            return;
+        };
+        let (source, target) = (&self.control_plane_nodes[from].name, &self.control_plane_nodes[index].name);
+        if self.can_reach(source, target) {
+            let delay = self.latency(source, target);
+            let from = self.control_plane_nodes[from].etcd.id();
+            self.schedule_after(delay, Signal::EtcdMessage { from, to: index, message: Box::new(message) });
         }
     }
 
     fn member_name(&self, id: MemberId) -> String {
-        let found = self.masters.iter().find(|master| master.etcd.id() == id);
-        found.map_or_else(|| id.to_string(), |master| master.name.to_string())
+        let found = self.control_plane_nodes.iter().find(|control_plane| control_plane.etcd.id() == id);
+        found.map_or_else(|| id.to_string(), |control_plane| control_plane.name.to_string())
     }
 
-    /// Puts the next timers of a member and its server on the agenda, unless an earlier one is there.
-    pub(super) fn set_wakes(&mut self, master: usize) {
-        let (now, entry) = (self.now, &mut self.masters[master]);
+    /// Schedules the next wake-ups of a member and its API server, unless earlier ones are pending.
+    pub(super) fn schedule_wakes(&mut self, control_plane: usize) {
+        let (now, entry) = (self.now, &mut self.control_plane_nodes[control_plane]);
         let etcd_at = entry.etcd.next_wake().map(|at| at.max(now));
-        if let Some(at) = sooner(&mut entry.etcd_wake_at, etcd_at) {
-            self.agenda.push(at, Signal::EtcdWake(master));
+        if let Some(at) = update_wake_if_earlier(&mut entry.etcd_wake_at, etcd_at) {
+            self.agenda.push(at, Signal::EtcdWake(control_plane));
         }
-        let entry = &mut self.masters[master];
+        let entry = &mut self.control_plane_nodes[control_plane];
         let server_at = entry.server.next_wake().map(|at| at.max(now));
-        if let Some(at) = sooner(&mut entry.server_wake_at, server_at) {
-            self.agenda.push(at, Signal::ServerWake(master));
+        if let Some(at) = update_wake_if_earlier(&mut entry.server_wake_at, server_at) {
+            self.agenda.push(at, Signal::ServerWake(control_plane));
         }
     }
 }
 
-/// Whether a wake that has come is the one that is waited for, which is over then. One that an earlier wake has made needless
-/// stays on the agenda and means nothing; were it obeyed, each would set another, and their number would only grow.
-pub(super) fn due(set: &mut Option<SimTime>, now: SimTime) -> bool {
-    set.take_if(|at| *at <= now).is_some()
+/// Clears the pending wake-up and returns true if it is due. Superseded wake-ups stay queued and must be ignored: each would
+/// schedule another, and their number would only grow.
+pub(super) fn take_due_wake(scheduled: &mut Option<SimTime>, now: SimTime) -> bool {
+    scheduled.take_if(|at| *at <= now).is_some()
 }
 
-/// The instant to put on the agenda, if none as early is there already.
-pub(super) fn sooner(set: &mut Option<SimTime>, wanted: Option<SimTime>) -> Option<SimTime> {
+/// Records and returns `wanted`, unless a wake-up at least as early is already scheduled.
+pub(super) fn update_wake_if_earlier(scheduled: &mut Option<SimTime>, wanted: Option<SimTime>) -> Option<SimTime> {
     let at = wanted?;
-    if set.is_some_and(|set| set <= at) {
+    if scheduled.is_some_and(|scheduled| scheduled <= at) {
         return None;
     }
-    *set = Some(at);
+    *scheduled = Some(at);
     Some(at)
 }

@@ -1,26 +1,26 @@
-//! Faults: what a learner, a teacher or a scenario's timeline can break on purpose, and mend.
+//! The faults and repairs that a learner, a teacher or a scenario's timeline can inject.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// Something to break or mend.
+/// A fault to inject, or its repair.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "kind", rename_all_fields = "camelCase", deny_unknown_fields)]
 pub enum Fault {
     /// A machine loses power: its processes are gone, its disk stays.
     NodeDown {
-        /// Which node or master.
+        /// Name of a worker or control plane node.
         node: String,
     },
-    /// A machine is shut down in order (`systemctl poweroff`): its kubelet ends its Pods first if it was told to
-    /// (`shutdownGracePeriod`), those of high priority last.
+    /// A graceful shutdown (`systemctl poweroff`): if `shutdownGracePeriod` is set, the kubelet first terminates its Pods,
+    /// those of high priority last.
     NodeShutdown {
-        /// Which node or master.
+        /// Name of a worker or control plane node.
         node: String,
     },
-    /// It comes back.
+    /// Powers a machine on again.
     NodeUp {
-        /// Which node or master.
+        /// Name of a worker or control plane node.
         node: String,
     },
     /// SIGKILL to the first process of a container.
@@ -44,55 +44,55 @@ pub enum Fault {
     },
     /// `kubectl cordon`.
     Cordon {
-        /// Which node.
+        /// Node name.
         node: String,
     },
     /// `kubectl uncordon`.
     Uncordon {
-        /// Which node.
+        /// Node name.
         node: String,
     },
-    /// These machines can reach each other and nobody else.
+    /// A network partition: these machines can reach only each other.
     Partition {
         /// The machines on one side.
         nodes: Vec<String>,
     },
-    /// Every machine reaches every other again, and every wire is as it was.
+    /// Ends the partition and resets the delay, loss and MTU of every link.
     Heal,
     /// Packets to and from these machines take longer.
     SlowNetwork {
-        /// Which machines.
+        /// Machine names.
         nodes: Vec<String>,
-        /// By how many milliseconds, each way.
+        /// Added latency in milliseconds, each way.
         millis: u64,
     },
-    /// Packets between Pods to and from these machines are lost by chance; they are sent again, later and later.
+    /// Pod traffic to and from these machines loses packets at random; they are retransmitted with exponential back-off.
     LossyNetwork {
-        /// Which machines.
+        /// Machine names.
         nodes: Vec<String>,
-        /// How many of a hundred.
+        /// Packet loss in percent.
         percent: u32,
     },
-    /// The wires of these machines carry only packets of this size; larger ones vanish, and nobody is told.
+    /// Sets the link MTU of these machines; larger packets are dropped silently.
     SmallPackets {
-        /// Which machines.
+        /// Machine names.
         nodes: Vec<String>,
         /// In bytes.
         mtu: u32,
     },
     /// `/etc/cni/net.d` of a node is emptied: its Pods run on, new ones get no network.
     LoseNetworkPlugin {
-        /// Which node.
+        /// Node name.
         node: String,
     },
-    /// What the agent of the network plugin has left on a node for the plugin is gone: every new sandbox fails.
+    /// Removes the state that the network plugin's agent wrote on a node: every new sandbox fails.
     BreakNetworkPlugin {
-        /// Which node.
+        /// Node name.
         node: String,
     },
     /// The network plugin of a node is set up again, as its agent would at its start.
     MendNetworkPlugin {
-        /// Which node.
+        /// Node name.
         node: String,
     },
     /// A component of a machine is stopped and stays stopped.
@@ -103,9 +103,9 @@ pub enum Fault {
         #[serde(default)]
         node: Option<String>,
     },
-    /// It is started again.
+    /// Starts a stopped component.
     StartComponent {
-        /// Which one.
+        /// The component to start.
         component: ComponentName,
         /// Which machine; every machine that runs it when absent.
         #[serde(default)]
@@ -113,60 +113,60 @@ pub enum Fault {
     },
     /// The disk of a node is filled to the last byte.
     FillDisk {
-        /// Which node.
+        /// Node name.
         node: String,
     },
-    /// So many small files are made on the disk of a node that it can hold no more, though there is room.
+    /// Exhausts the inodes of a node's disk, although free space remains.
     FillInodes {
-        /// Which node.
+        /// Node name.
         node: String,
     },
-    /// What filled it is removed.
+    /// Undoes `FillDisk` and `FillInodes`.
     FreeDisk {
-        /// Which node.
+        /// Node name.
         node: String,
     },
     /// The name of an image registry does not resolve.
     RegistryDown {
-        /// Which one, like `docker.io`; every one when absent.
+        /// Registry host, like `docker.io`; all registries when absent.
         #[serde(default)]
         registry: Option<String>,
     },
     /// An image registry does not answer: pulls wait for half a minute before they fail.
     RegistryTimesOut {
-        /// Which one; every one when absent.
+        /// Registry host; all registries when absent.
         #[serde(default)]
         registry: Option<String>,
     },
     /// An image registry answers slowly.
     RegistrySlow {
-        /// Which one; every one when absent.
+        /// Registry host; all registries when absent.
         #[serde(default)]
         registry: Option<String>,
         /// How much of its speed is left, in percent.
         percent: u32,
     },
-    /// An image registry refuses for now: too many pulls (HTTP 429).
+    /// An image registry rate-limits pulls (HTTP 429).
     RegistryRateLimited {
-        /// Which one; every one when absent.
+        /// Registry host; all registries when absent.
         #[serde(default)]
         registry: Option<String>,
     },
-    /// An image registry wants a login: whoever shows one that is meant for it is let in.
+    /// An image registry requires a login; any credentials for that registry are accepted.
     RegistryPrivate {
-        /// Which one; every one when absent.
+        /// Registry host; all registries when absent.
         #[serde(default)]
         registry: Option<String>,
     },
-    /// An image registry is as it was.
+    /// Restores an image registry to normal.
     RegistryUp {
-        /// Which one; every one when absent.
+        /// Registry host; all registries when absent.
         #[serde(default)]
         registry: Option<String>,
     },
     /// Writing to the disk of one etcd member takes this long.
     SlowDisk {
-        /// Which master.
+        /// Name of a control plane node.
         node: String,
         /// Milliseconds per fsync.
         millis: u64,
@@ -177,22 +177,21 @@ pub enum Fault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum ComponentName {
-    /// The store.
+    /// Stores the cluster's state.
     Etcd,
-    /// The door to it.
+    /// Serves the Kubernetes API.
     KubeApiserver,
-    /// Chooses nodes.
+    /// Assigns Pods to nodes.
     KubeScheduler,
     /// Runs the controllers.
     KubeControllerManager,
     /// Runs Pods.
     Kubelet,
-    /// Writes the rules that lead to the endpoints of Services.
+    /// Programs the rules that route Service traffic to endpoints.
     KubeProxy,
 }
 
 impl ComponentName {
-    /// Every component.
     pub const ALL: [Self; 6] = [
         Self::Etcd,
         Self::KubeApiserver,
@@ -202,7 +201,7 @@ impl ComponentName {
         Self::KubeProxy,
     ];
 
-    /// As its process is called.
+    /// The process name.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -216,34 +215,15 @@ impl ComponentName {
     }
 }
 
-/// A fault that cannot be carried out.
+/// Why a fault cannot be applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FaultError {
-    /// No such machine.
     #[error("there is no machine \"{name}\"; there are {known}")]
-    UnknownNode {
-        /// What was asked for.
-        name: String,
-        /// What there is.
-        known: String,
-    },
-    /// The machine does not run that component.
+    UnknownNode { name: String, known: String },
     #[error("{component} does not run on {node}")]
-    NotThere {
-        /// The component.
-        component: &'static str,
-        /// The machine.
-        node: String,
-    },
-    /// No such registry.
+    ComponentNotOnNode { component: &'static str, node: String },
     #[error("there is no registry \"{name}\"; there are {known}")]
-    UnknownRegistry {
-        /// What was asked for.
-        name: String,
-        /// What there is.
-        known: String,
-    },
-    /// No such running container.
+    UnknownRegistry { name: String, known: String },
     #[error("no running container {0}")]
     UnknownContainer(String),
 }
@@ -253,7 +233,7 @@ fn default_namespace() -> String {
 }
 
 impl Fault {
-    /// Its name, as scenarios write it and the palette shows it.
+    /// The name used in scenarios and in the palette.
     #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
@@ -287,7 +267,7 @@ impl Fault {
         }
     }
 
-    /// What it hits: `node-2`, `default/web-1`, `kube-scheduler on master-1`; empty for the whole cluster.
+    /// For example `node-2`, `default/web-1` or `kube-scheduler on master-1`; empty for the whole cluster.
     #[must_use]
     pub fn target(&self) -> String {
         match self {

@@ -1,4 +1,4 @@
-//! The machines that a specification describes: their size, their addresses, and what their kubelets are told.
+//! Derives machine sizes, IP addresses and kubelet configurations from the cluster spec.
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
@@ -10,8 +10,8 @@ use podlab_model::quantity::Quantity;
 
 use super::spec::{NodePool, parse_taint};
 
-/// Masters are machines of 2 processors and 4 GiB that take no ordinary Pods.
-pub(super) fn master_pool() -> NodePool {
+/// Control plane nodes have 2 CPUs and 4 GiB, and are tainted against ordinary Pods.
+pub(super) fn control_plane_pool() -> NodePool {
     let labels = [("node-role.kubernetes.io/control-plane", "")];
     let allocatable = [("cpu", "2"), ("memory", "4Gi"), ("pods", "110"), ("ephemeral-storage", "40Gi")];
     NodePool {
@@ -27,7 +27,7 @@ pub(super) fn master_pool() -> NodePool {
     }
 }
 
-pub(super) fn master_address(index: usize) -> IpAddr {
+pub(super) fn control_plane_address(index: usize) -> IpAddr {
     Ipv4Addr::new(10, 0, 0, 11 + u8::try_from(index).unwrap_or(0)).into()
 }
 
@@ -36,9 +36,9 @@ pub(super) fn worker_address(number: u32) -> IpAddr {
     Ipv4Addr::new(10, 0, high, low).into()
 }
 
-fn amount(pool: &NodePool, resource: &str, otherwise: u64) -> u64 {
+fn amount(pool: &NodePool, resource: &str, default: u64) -> u64 {
     let quantity = pool.allocatable.get(resource).and_then(|amount| amount.parse::<Quantity>().ok());
-    quantity.and_then(|quantity| u64::try_from(quantity.value()).ok()).unwrap_or(otherwise)
+    quantity.and_then(|quantity| u64::try_from(quantity.value()).ok()).unwrap_or(default)
 }
 
 fn cpu_milli(pool: &NodePool) -> u64 {
@@ -60,10 +60,10 @@ pub(super) fn kubelet_config(name: &str, address: IpAddr, pool: &NodePool) -> Ku
     let mut config = KubeletConfig::new(name, address);
     config.labels.clone_from(&pool.labels);
     config.taints = pool.taints.iter().filter_map(|text| taint(text)).collect();
-    // What a scenario gives is what Pods may use, to the byte.
+    // Pods may use exactly the scenario's amounts: nothing is reserved.
     config.capacity.extend(pool.allocatable.clone());
     config.allocatable.extend(pool.allocatable.clone());
-    // The specification was checked.
+    // The spec has been validated.
     if let Some(settings) = pool.kubelet.as_ref().and_then(|kubelet| kubelet.settings().ok()) {
         config.settings = Arc::new(settings);
     }

@@ -1,4 +1,4 @@
-//! Inputs: everything that comes from outside. They are journalled; a run is its scenario, its seed and these.
+//! External inputs. They are journalled: scenario, seed and inputs fully determine a run.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,104 +9,89 @@ use podlab_apiserver::Request;
 
 use super::fault::Fault;
 
-/// Something from outside.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Input {
-    /// Someone runs kubectl.
+    /// Runs kubectl without a terminal.
     Kubectl {
-        /// The number by which its output is known.
+        /// Identifies the invocation and its output.
         invocation: u64,
         /// The line, with or without `kubectl` in front.
         line: String,
-        /// Files in the directory, by name.
+        /// Files in the working directory, by name.
         files: Arc<BTreeMap<String, String>>,
-        /// What it reads.
         #[serde(default)]
         stdin: Option<String>,
     },
-    /// Someone at a terminal runs kubectl: what is typed later reaches the command that it runs in a container.
+    /// Runs kubectl with a terminal: later keystrokes reach the command that it runs in a container.
     AtTerminal {
-        /// The number by which its output is known.
+        /// Identifies the invocation and its output.
         invocation: u64,
         /// The line, with or without `kubectl` in front.
         line: String,
-        /// Files in the directory, by name.
+        /// Files in the working directory, by name.
         files: Arc<BTreeMap<String, String>>,
     },
-    /// Keys at the terminal of a kubectl that is running.
+    /// Keystrokes for a running kubectl.
     Typed {
-        /// Which kubectl.
         invocation: u64,
-        /// What the terminal sends for them.
+        /// Raw terminal input.
         #[serde(with = "base64_text")]
         bytes: Vec<u8>,
     },
     /// An editor that kubectl opened was closed, with this text.
     Edited {
-        /// Which kubectl.
         invocation: u64,
-        /// The text; `None` when the edit was given up.
+        /// `None` if the edit was cancelled.
         text: Option<String>,
     },
     /// Ctrl-C to a kubectl that is running.
     Interrupt {
-        /// Which kubectl.
         invocation: u64,
     },
-    /// Something breaks or is mended.
     Fault(Fault),
-    /// A program outside the cluster sends a request to the API.
+    /// An API request from an external client.
     Api {
-        /// The number by which its answers are known.
+        /// Correlates the responses with the request.
         call: u64,
-        /// The request.
         request: Box<Request>,
     },
-    /// The program outside has closed the connection of a request: a watch or a stream that is wanted no more.
+    /// An external client closed a watch or stream.
     Hangup {
-        /// Which request.
         call: u64,
     },
-    /// A program outside says something on the connection of a request: what is typed into a command.
+    /// Stdin data from an external client for a command in a container.
     StreamData {
-        /// Which request.
         call: u64,
-        /// What is said.
         #[serde(with = "base64_text")]
         bytes: Vec<u8>,
     },
-    /// The program outside has nothing more to say on the connection.
+    /// An external client closed stdin.
     StreamEnd {
-        /// Which request.
         call: u64,
     },
-    /// The window of a person at a command has another size.
+    /// An external client's terminal was resized.
     Resize {
-        /// Which request.
         call: u64,
-        /// How wide.
         columns: u16,
-        /// How high.
         rows: u16,
     },
     /// A connection is made through a forwarded port, or a request sent over it.
     Forward {
-        /// The request that has opened the way.
+        /// The port-forward request.
         call: u64,
-        /// The number of the connection.
         connection: u32,
         /// The port of the Pod.
         port: u16,
         /// The request; `None` only connects.
         request: Option<ForwardedRequest>,
     },
-    /// A declared client begins to send requests.
+    /// Starts a load client.
     StartLoad {
-        /// Its number in the scenario.
+        /// The client's index in the scenario.
         load: usize,
     },
-    /// Nothing in the cluster, but a mark in the journal: a lesson's step, a prediction, a hint taken.
+    /// A journal entry without effect on the cluster: a lesson step, a prediction, a hint taken.
     Note(String),
 }
 
@@ -117,9 +102,7 @@ pub struct ForwardedRequest {
     pub method: String,
     /// Path and query.
     pub path: String,
-    /// Names and values.
     pub headers: Vec<(String, String)>,
-    /// What is sent along.
     #[serde(with = "base64_text")]
     pub body: Vec<u8>,
 }

@@ -1,11 +1,11 @@
-//! The composition root: boots the parts, carries what they say to each other, breaks things on purpose.
+//! The composition root: boots the components, carries messages between them and injects faults.
 //!
-//! [`Cluster`] is a value: a checkpoint is a clone. [`Cluster::step`] handles exactly one signal of the agenda, and every
-//! signal carries what caused it. Nothing here decides anything that a part of Kubernetes decides.
+//! [`Cluster`] is a value: a checkpoint is a clone. [`Cluster::step`] handles exactly one scheduled signal, and every signal
+//! carries its cause. Kubernetes logic belongs in the components, not here.
 //!
-//! Reading order: [`spec`], [`world`], [`signal`], [`boot`], `hardware`, [`bootstrap`], [`step`], [`transport`], [`etcd_link`], [`node_link`],
-//! `way`, `fabric`, `dns`, `doors`, `proxied`, `anonymous`, [`traffic`], `clients`, [`trace`], `webhooks`, [`invocations`], [`outside`], [`fault`], [`break_things`](mod@break_things), [`view`],
-//! [`explain`].
+//! Reading order: [`spec`], [`state`], [`signal`], [`boot`], `hardware`, [`bootstrap`], [`step`], [`transport`], [`etcd_link`],
+//! [`node_link`], `connection_path`, `fabric`, `dns`, `network_addons`, `reverse_proxy`, `anonymous`, [`traffic`],
+//! `load_clients`, [`trace`], `webhooks`, [`invocations`], [`external`], [`fault`], [`fault_injection`], [`view`], [`explain`].
 
 pub mod actor;
 mod addon;
@@ -14,28 +14,31 @@ mod anonymous;
 pub mod balancer;
 pub mod boot;
 pub mod bootstrap;
-pub mod break_things;
-mod clients;
+mod connection_path;
+pub mod control_plane_node;
 mod dns;
-mod doors;
-mod echo;
 pub mod etcd_link;
 mod etcdctl;
 pub mod explain;
+pub mod external;
 mod fabric;
 pub mod fault;
+pub mod fault_injection;
 mod hardware;
 mod heapster;
 pub mod input;
 pub mod invocations;
-pub mod master;
+mod load_clients;
+mod network_addons;
+pub mod node;
 pub mod node_link;
-pub mod outside;
+mod ping;
 mod plugins;
 mod prometheus;
-mod proxied;
+mod reverse_proxy;
 pub mod signal;
 pub mod spec;
+pub mod state;
 mod static_pods;
 pub mod step;
 pub mod streams;
@@ -43,20 +46,17 @@ pub mod trace;
 pub mod traffic;
 pub mod transport;
 pub mod view;
-mod way;
 mod webhooks;
-pub mod worker;
-pub mod world;
 
 pub use actor::{Actor, ActorId, Role};
 pub use addon::Addon;
+pub use control_plane_node::ControlPlaneNode;
 pub use dns::NameServerState;
 pub use fabric::MachineNetwork;
 pub use fault::{ComponentName, Fault, FaultError};
 pub use input::{ForwardedRequest, Input};
-pub use master::Master;
+pub use node::ClusterNode;
 pub use spec::{ClusterSpec, Delays, DnsSpec, NetworkSpec, NodePool, SpecError};
-pub use worker::Worker;
-pub use world::Cluster;
+pub use state::Cluster;
 
 pub use podlab_kubelet::KubeletConfiguration;

@@ -1,4 +1,4 @@
-//! Network plugins at work: their agents are Pods of a DaemonSet, and whoever starts one sets the plugin up on its machine.
+//! Network plugin installation: each plugin's DaemonSet Pod configures the plugin on its node when it starts.
 
 use std::sync::Arc;
 
@@ -8,15 +8,15 @@ use podlab_machine::ContainerId;
 use podlab_model::Object;
 use podlab_network::Plugin;
 
-use super::addon::objects_of;
+use super::addon::parse_manifest;
 use super::fault::Fault;
-use super::world::Cluster;
+use super::state::Cluster;
 
-/// What the agents call themselves in the catalogue.
+/// The agents' component names in the image catalogue.
 pub(super) const COMPONENTS: [&str; 4] = ["flannel", "calico-node", "weave", "openvswitch"];
 /// Where flannel's ConfigMap is mounted. Source: its `kube-flannel.yml`.
 const FLANNEL_FILE: &str = "/etc/kube-flannel/net-conf.json";
-/// How Calico is told to wrap or not. Source: its `calico.yaml`.
+/// The environment variable that controls IP-in-IP encapsulation. Source: Calico's `calico.yaml`.
 const CALICO_IPIP: &str = "CALICO_IPV4POOL_IPIP";
 
 /// The manifest that installs a plugin.
@@ -37,43 +37,44 @@ pub(super) fn manifest(plugin: Plugin) -> String {
 /// The objects that install a plugin.
 #[must_use]
 pub(super) fn objects(plugin: Plugin) -> Vec<Object> {
-    objects_of(&manifest(plugin))
+    parse_manifest(&manifest(plugin))
 }
 
 impl Cluster {
-    /// The agent of a plugin has started: it reads how it is set up.
-    pub(super) fn on_plugin_started(&mut self, worker: usize, container: ContainerId, cause: CauseId) {
+    /// Reads the agent's configuration and installs the matching plugin.
+    pub(super) fn on_plugin_started(&mut self, node_index: usize, container: ContainerId, cause: CauseId) {
         let now = self.now;
-        let machine = &mut self.worker_mut(worker).machine;
+        let machine = &mut self.node_mut(node_index).machine;
         let component = machine.component_of(container).map(str::to_owned);
         let plugin = match component.as_deref() {
             Some("flannel") => {
                 let file = machine.read_file(now, container, FLANNEL_FILE).unwrap_or_default();
-                let told: serde_json::Value = serde_json::from_slice(&file).unwrap_or_default();
-                let is_routed = told["Backend"]["Type"] == "host-gw";
+                let config: serde_json::Value = serde_json::from_slice(&file).unwrap_or_default();
+                let is_routed = config["Backend"]["Type"] == "host-gw";
                 if is_routed { Plugin::FlannelHostGw } else { Plugin::Flannel }
             }
             Some("calico-node") => {
-                let wraps =
-                    machine.container(container).and_then(|one| one.env.get(CALICO_IPIP).map(|told| told != "Never"));
-                if wraps == Some(false) { Plugin::CalicoBgp } else { Plugin::Calico }
+                let uses_ipip = machine
+                    .container(container)
+                    .and_then(|one| one.env.get(CALICO_IPIP).map(|config| config != "Never"));
+                if uses_ipip == Some(false) { Plugin::CalicoBgp } else { Plugin::Calico }
             }
             Some("weave") => Plugin::Weave,
             _ => Plugin::OpenVSwitch,
         };
-        self.install_plugin(worker, container, plugin, cause);
+        self.install_plugin(node_index, container, plugin, cause);
     }
 
-    /// Takes a part of the plugin away on a machine, or puts it back.
-    pub(super) fn disturb_plugin(&mut self, fault: &Fault, worker: usize, cause: CauseId) {
-        let plugin = self.fabric.plugin(&self.workers[worker].name).unwrap_or(Plugin::Flannel).model();
-        let well = NodeNetwork { plugin: plugin.name, ..NodeNetwork::default() };
+    /// Removes, breaks or restores the plugin on a node.
+    pub(super) fn apply_plugin_fault(&mut self, fault: &Fault, node_index: usize, cause: CauseId) {
+        let plugin = self.fabric.plugin(&self.nodes[node_index].name).unwrap_or(Plugin::Flannel).model();
+        let healthy = NodeNetwork { plugin: plugin.name, ..NodeNetwork::default() };
         let network = match fault {
-            Fault::LoseNetworkPlugin { .. } => NodeNetwork { is_missing: true, ..well },
-            Fault::BreakNetworkPlugin { .. } => NodeNetwork { error: Some(Arc::from(plugin.broken)), ..well },
-            _ => well,
+            Fault::LoseNetworkPlugin { .. } => NodeNetwork { is_missing: true, ..healthy },
+            Fault::BreakNetworkPlugin { .. } => NodeNetwork { error: Some(Arc::from(plugin.setup_error)), ..healthy },
+            _ => healthy,
         };
-        self.set_node_network(worker, network, cause);
+        self.set_node_network(node_index, network, cause);
     }
 }
 
@@ -82,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_manifests_can_be_read_to_the_end_and_differ() {
+    fn manifests_parse_and_are_distinct() {
         for plugin in Plugin::ALL {
             let text = manifest(plugin);
             let documents = text.matches("\nkind: ").count();

@@ -1,98 +1,95 @@
-//! Prometheus at work: while its process runs, every round asks its targets and its rules, and whoever must be called is called.
+//! Runs Prometheus: scrapes targets, evaluates rules and records the alerts that page someone.
 //!
-//! **Simplified.** All targets are asked at one instant, by podlab itself: no request of a scrape is lost in traffic. Every server of the
-//! catalogue counts its answers as `http_requests_total`. The exporter `podlab/front-door` stands for the balancer before the cluster: it
-//! counts what became of each client's requests.
+//! **Simplified.** All targets are scraped at one instant, outside the simulated traffic, so no scrape is lost. Every server in
+//! the catalogue counts its responses as `http_requests_total`. The exporter `podlab/front-door` represents the external load
+//! balancer: it counts the outcomes of each load client's requests.
 
 use std::sync::Arc;
 
-use podlab_machine::program::prometheus::monitor::Scraped;
+use podlab_machine::program::prometheus::monitor::ScrapeResult;
 use podlab_machine::program::prometheus::series::{NAME, labels};
-use podlab_machine::program::prometheus::{Episode, Job, Labels, Monitor, Role};
+use podlab_machine::program::prometheus::{AlertInstance, Job, Labels, Monitor, Role};
 use podlab_machine::{ContainerId, ContainerState};
 use podlab_model::Meta;
 use podlab_network::{Load, LoadStats, Outcome};
 
 use super::signal::Signal;
-use super::world::Cluster;
+use super::state::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 
-/// What its program calls itself in the catalogue.
+/// The component name in the image catalogue.
 pub(super) const COMPONENT: &str = "prometheus";
-/// The exporter of the balancer before the cluster.
-const FRONT_DOOR: &str = "front-door";
-/// A container beside it that tells it of changed files.
+/// The exporter of the external load balancer.
+const EDGE_EXPORTER: &str = "front-door";
+/// The sidecar that triggers a reload when files change.
 const RELOADER: &str = "config-reloader";
-/// The first round after its start.
-const FIRST: SimDuration = SimDuration::from_secs(2);
-/// Where its configuration is when nothing is said.
-const FILE: &str = "/etc/prometheus/prometheus.yml";
+const FIRST_SCRAPE_DELAY: SimDuration = SimDuration::from_secs(2);
+const DEFAULT_CONFIG_FILE: &str = "/etc/prometheus/prometheus.yml";
 
-/// The bounds of its histogram in milliseconds. Source: `DefBuckets` of Prometheus's client libraries.
+/// Latency histogram bounds in milliseconds. Source: `DefBuckets` of Prometheus's client libraries.
 const BUCKETS: [u64; 11] = [5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000];
 
 /// A Prometheus that runs, or has run, in a container.
 #[derive(Clone, Debug)]
 pub(super) struct PrometheusProcess {
-    worker: usize,
+    node_index: usize,
     container: ContainerId,
     file: Arc<str>,
-    /// How often it had been told to read its files when it last did; `None`: never yet.
+    /// The SIGHUP count at the last configuration load; `None` before the first.
     hangups: Option<u32>,
 }
 
 impl Cluster {
-    /// Whom alerts have called, oldest first.
+    /// The alerts that paged someone, oldest first.
     #[must_use]
-    pub fn pages(&self) -> &[Episode] {
+    pub fn pages(&self) -> &[AlertInstance] {
         &self.pages
     }
 
-    /// What every Prometheus that runs knows.
+    /// The state of every running Prometheus.
     pub fn monitors(&self) -> impl Iterator<Item = &Monitor> {
-        self.prometheuses.iter().filter_map(|one| self.workers[one.worker].machine.monitor(one.container))
+        self.prometheuses.iter().filter_map(|one| self.nodes[one.node_index].machine.monitor(one.container))
     }
 
-    /// The container of a Prometheus has started.
-    pub(super) fn begin_prometheus(&mut self, worker: usize, container: ContainerId) {
-        let Some(running) = self.workers[worker].machine.container(container) else { return };
-        let told = running.argv.iter().find_map(|one| one.strip_prefix("--config.file="));
-        let file = told.unwrap_or(FILE).into();
-        self.prometheuses.push(PrometheusProcess { worker, container, file, hangups: None });
-        self.after(FIRST, Signal::Prometheus(self.prometheuses.len() - 1));
+    pub(super) fn start_prometheus(&mut self, node_index: usize, container: ContainerId) {
+        let Some(running) = self.nodes[node_index].machine.container(container) else { return };
+        let configured = running.argv.iter().find_map(|one| one.strip_prefix("--config.file="));
+        let file = configured.unwrap_or(DEFAULT_CONFIG_FILE).into();
+        self.prometheuses.push(PrometheusProcess { node_index, container, file, hangups: None });
+        self.schedule_after(FIRST_SCRAPE_DELAY, Signal::Prometheus(self.prometheuses.len() - 1));
     }
 
-    /// It is time for a round.
+    /// Runs one scrape and rule evaluation, and schedules the next.
     pub(super) fn on_prometheus(&mut self, index: usize) {
-        let PrometheusProcess { worker, container, .. } = self.prometheuses[index];
-        let entry = &self.workers[worker];
+        let PrometheusProcess { node_index, container, .. } = self.prometheuses[index];
+        let entry = &self.nodes[node_index];
         let state = entry.machine.container(container).map(|container| container.state);
         let now = self.now;
         if !entry.is_on || state != Some(ContainerState::Running) {
-            // Nobody can say any more whether it is still so.
+            // Without Prometheus, alerts stop firing.
             self.pages.iter_mut().filter(|page| page.is_firing()).for_each(|page| page.ended_at = Some(now));
             return;
         }
-        let mut said = self.load_prometheus(index);
-        let jobs = self.workers[worker].machine.monitor(container).map(|monitor| monitor.jobs()).unwrap_or_default();
-        let round = jobs.into_iter().map(|job| (job.clone(), self.scrape(worker, &job))).collect();
-        let machine = &mut self.worker_mut(worker).machine;
-        let taken = machine.with_monitor(now, container, |monitor| {
-            let (lines, news) = monitor.take(round, now);
-            (lines, news, monitor.interval(), monitor.bytes())
+        let mut log_lines = self.load_prometheus_config(index);
+        let jobs = self.nodes[node_index].machine.monitor(container).map(|monitor| monitor.jobs()).unwrap_or_default();
+        let scrapes = jobs.into_iter().map(|job| (job.clone(), self.scrape(node_index, &job))).collect();
+        let machine = &mut self.node_mut(node_index).machine;
+        let result = machine.with_monitor(now, container, |monitor| {
+            let (lines, alerts) = monitor.ingest(scrapes, now);
+            (lines, alerts, monitor.interval(), monitor.memory_bytes())
         });
-        let Some((lines, news, interval, bytes)) = taken else { return };
-        said.extend(lines);
-        said.iter().for_each(|line| machine.say(now, container, line));
+        let Some((lines, alerts, interval, bytes)) = result else { return };
+        log_lines.extend(lines);
+        log_lines.iter().for_each(|line| machine.write_component_log(now, container, line));
         machine.set_component_memory(now, container, bytes);
-        self.set_machine_wake(worker);
-        self.page(news);
-        self.after(interval, Signal::Prometheus(index));
+        self.schedule_machine_wake(node_index);
+        self.record_pages(alerts);
+        self.schedule_after(interval, Signal::Prometheus(index));
     }
 
-    fn page(&mut self, news: Vec<Episode>) {
-        for alert in news {
-            let is_same = |page: &&mut Episode| {
+    fn record_pages(&mut self, alerts: Vec<AlertInstance>) {
+        for alert in alerts {
+            let is_same = |page: &&mut AlertInstance| {
                 page.is_firing() && page.name == alert.name && page.labels == alert.labels && page.since == alert.since
             };
             match self.pages.iter_mut().find(is_same) {
@@ -105,30 +102,30 @@ impl Cluster {
         }
     }
 
-    /// It reads its files at its start, when it is told to, and all the time when a reloader stands beside it.
-    fn load_prometheus(&mut self, index: usize) -> Vec<String> {
-        let PrometheusProcess { worker, container, ref file, hangups } = self.prometheuses[index];
+    /// Loads the configuration at startup, after a SIGHUP, or on every scrape if there is a reloader sidecar. Returns log
+    /// lines.
+    fn load_prometheus_config(&mut self, index: usize) -> Vec<String> {
+        let PrometheusProcess { node_index, container, ref file, hangups } = self.prometheuses[index];
         let (file, now) = (Arc::clone(file), self.now);
-        let machine = &mut self.worker_mut(worker).machine;
-        let told = machine.hangups(container);
-        let home = machine.container(container).map(|one| one.sandbox);
-        let beside: Vec<ContainerId> =
-            machine.containers().filter(|other| Some(other.sandbox) == home).map(|other| other.id).collect();
-        let is_told_always = beside.iter().any(|id| machine.component_of(*id) == Some(RELOADER));
-        if hangups == Some(told) && !is_told_always {
+        let machine = &mut self.node_mut(node_index).machine;
+        let current_hangups = machine.sighup_count(container);
+        let sandbox = machine.container(container).map(|one| one.sandbox);
+        let siblings: Vec<ContainerId> =
+            machine.containers().filter(|other| Some(other.sandbox) == sandbox).map(|other| other.id).collect();
+        let has_reloader = siblings.iter().any(|id| machine.component_of(*id) == Some(RELOADER));
+        if hangups == Some(current_hangups) && !has_reloader {
             return Vec::new();
         }
-        let main = machine.texts(now, container, &file).pop().unwrap_or_default();
-        // The names of its files are in the configuration, so all that may be meant are read first.
+        let main = machine.read_matching_files(now, container, &file).pop().unwrap_or_default();
+        // The configuration names the rule files, so read all that match before loading it.
         let patterns = machine.with_monitor(now, container, |monitor| monitor.rule_files(&main.1)).unwrap_or_default();
-        let texts = patterns.iter().flat_map(|pattern| machine.texts(now, container, pattern)).collect();
-        let said = machine.with_monitor(now, container, |monitor| monitor.load((&file, &main.1), texts, now));
-        self.prometheuses[index].hangups = Some(told);
-        said.unwrap_or_default()
+        let texts = patterns.iter().flat_map(|pattern| machine.read_matching_files(now, container, pattern)).collect();
+        let log_lines = machine.with_monitor(now, container, |monitor| monitor.load((&file, &main.1), texts, now));
+        self.prometheuses[index].hangups = Some(current_hangups);
+        log_lines.unwrap_or_default()
     }
 
-    /// What the targets of a job tell.
-    fn scrape(&mut self, from: usize, job: &Job) -> Vec<Scraped> {
+    fn scrape(&mut self, from: usize, job: &Job) -> Vec<ScrapeResult> {
         match &job.role {
             Role::Node => self.scrape_nodes(from),
             Role::Pod => self.scrape_pods(from),
@@ -136,82 +133,88 @@ impl Cluster {
         }
     }
 
-    fn can_ask(&self, from: usize, to: usize) -> bool {
-        self.workers[to].is_on && self.reaches(&self.workers[from].name, &self.workers[to].name)
+    fn can_scrape(&self, from: usize, to: usize) -> bool {
+        self.nodes[to].is_on && self.can_reach(&self.nodes[from].name, &self.nodes[to].name)
     }
 
-    fn scrape_nodes(&mut self, from: usize) -> Vec<Scraped> {
+    fn scrape_nodes(&mut self, from: usize) -> Vec<ScrapeResult> {
         let now = self.now;
-        let mut all = Vec::new();
-        for index in 0..self.workers.len() {
-            let instance = self.workers[index].name.to_string();
-            let is_up = self.can_ask(from, index) && self.actors[self.workers[index].actor.0 as usize].is_up;
+        let mut scrapes = Vec::new();
+        for index in 0..self.nodes.len() {
+            let instance = self.nodes[index].name.to_string();
+            let is_up = self.can_scrape(from, index) && self.actors[self.nodes[index].actor.0 as usize].is_up;
             let mut samples = Vec::new();
             if is_up {
-                let entry = self.worker_mut(index);
-                let told = entry.kubelet.resource_metrics(&mut entry.machine, now);
-                for one in &told.containers {
+                let entry = self.node_mut(index);
+                let metrics = entry.kubelet.resource_metrics(&mut entry.machine, now);
+                for one in &metrics.containers {
                     let named = |name| {
-                        let own = [("namespace", &*one.namespace), ("pod", &*one.pod), ("container", &*one.name)];
-                        labels(own.into_iter().chain([(NAME, name)]))
+                        let pairs = [("namespace", &*one.namespace), ("pod", &*one.pod), ("container", &*one.name)];
+                        labels(pairs.into_iter().chain([(NAME, name)]))
                     };
                     samples.push((named("container_cpu_usage_seconds_total"), one.counters.cpu as f64 / 1e6));
                     samples.push((named("container_memory_working_set_bytes"), one.counters.memory as f64));
                 }
-                samples.push((labels([(NAME, "node_cpu_usage_seconds_total")]), told.node.cpu as f64 / 1e6));
-                samples.push((labels([(NAME, "node_memory_working_set_bytes")]), told.node.memory as f64));
+                samples.push((labels([(NAME, "node_cpu_usage_seconds_total")]), metrics.node.cpu as f64 / 1e6));
+                samples.push((labels([(NAME, "node_memory_working_set_bytes")]), metrics.node.memory as f64));
             }
-            all.push(Scraped { instance, is_up, samples });
+            scrapes.push(ScrapeResult { instance, is_up, samples });
         }
-        all
+        scrapes
     }
 
-    fn scrape_pods(&self, from: usize) -> Vec<Scraped> {
-        let mut all = Vec::new();
-        for (_, entry) in self.workers.iter().enumerate().filter(|(index, _)| self.can_ask(from, *index)) {
+    fn scrape_pods(&self, from: usize) -> Vec<ScrapeResult> {
+        let mut scrapes = Vec::new();
+        for (_, entry) in self.nodes.iter().enumerate().filter(|(index, _)| self.can_scrape(from, *index)) {
             for pod in entry.kubelet.workers() {
                 let meta = &pod.pod.metadata;
                 let app = meta.label_map().get("app").map_or("", String::as_str);
-                for answered in pod.slots.iter().filter_map(|slot| entry.machine.answered(slot.current?)) {
+                for response_counts in pod.slots.iter().filter_map(|slot| entry.machine.response_counts(slot.current?))
+                {
                     let sample = |(code, count): (&u16, &u64)| {
                         let code = code.to_string();
-                        let own =
+                        let pairs =
                             [("namespace", meta.namespace()), ("pod", meta.name()), ("app", app), ("code", &code)];
-                        (labels(own.into_iter().chain([(NAME, "http_requests_total")])), *count as f64)
+                        (labels(pairs.into_iter().chain([(NAME, "http_requests_total")])), *count as f64)
                     };
-                    let samples = answered.iter().map(sample).collect();
-                    all.push(Scraped { instance: meta.name().to_owned(), is_up: true, samples });
+                    let samples = response_counts.iter().map(sample).collect();
+                    scrapes.push(ScrapeResult { instance: meta.name().to_owned(), is_up: true, samples });
                 }
             }
         }
-        all
+        scrapes
     }
 
-    /// An address of the configuration: only the front door is known to tell something.
-    fn scrape_target(&self, from: usize, target: &str) -> Scraped {
-        let silent = Scraped { instance: target.to_owned(), ..Scraped::default() };
+    /// Scrapes a static target. Only the load balancer's exporter responds.
+    fn scrape_target(&self, from: usize, target: &str) -> ScrapeResult {
+        let down = ScrapeResult { instance: target.to_owned(), ..ScrapeResult::default() };
         let host = target.split(':').next().unwrap_or_default();
-        for (_, entry) in self.workers.iter().enumerate().filter(|(index, _)| self.can_ask(from, *index)) {
+        for (_, entry) in self.nodes.iter().enumerate().filter(|(index, _)| self.can_scrape(from, *index)) {
             for pod in entry.kubelet.workers().filter(|pod| pod.pod.is_ready()) {
-                let is_door = |id: &ContainerId| entry.machine.component_of(*id) == Some(FRONT_DOOR);
-                let Some(door) = pod.slots.iter().filter_map(|slot| slot.current).find(is_door) else { continue };
+                let is_exporter = |id: &ContainerId| entry.machine.component_of(*id) == Some(EDGE_EXPORTER);
+                let Some(exporter) = pod.slots.iter().filter_map(|slot| slot.current).find(is_exporter) else {
+                    continue;
+                };
                 let name = pod.pod.metadata.label_map().get("app").map_or("", String::as_str);
                 if host.split('.').next() != Some(name) {
                     continue;
                 }
-                let container = entry.machine.container(door);
-                let by_customer = container.is_some_and(|one| one.argv.iter().any(|word| word == "--by-customer"));
+                let container = entry.machine.container(exporter);
+                let by_customer = container.is_some_and(|one| one.argv.iter().any(|arg| arg == "--by-customer"));
                 let since = container.and_then(|one| one.started_at).unwrap_or(self.now);
-                let samples =
-                    self.loads.iter().flat_map(|load| front_door(load, by_customer.then_some(since))).collect();
-                return Scraped { instance: target.to_owned(), is_up: true, samples };
+                let samples = self
+                    .loads
+                    .iter()
+                    .flat_map(|load| edge_exporter_samples(load, by_customer.then_some(since)))
+                    .collect();
+                return ScrapeResult { instance: target.to_owned(), is_up: true, samples };
             }
         }
-        silent
+        down
     }
 }
 
-/// The HTTP code that a balancer notes for what became of a request.
+/// The HTTP status that a load balancer records for an outcome.
 fn code(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Ok => "200",
@@ -221,14 +224,14 @@ fn code(outcome: Outcome) -> &'static str {
     }
 }
 
-/// What the balancer counts for the service that a client asks; with `by_customer`, from then on, each customer apart.
-fn front_door(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labels, f64)> {
+/// The load balancer's metrics for one load client. `by_customer` adds a series per customer seen since that time.
+fn edge_exporter_samples(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labels, f64)> {
     let service = load.spec.host.split('.').next().unwrap_or_default();
     let stats = load.total();
     let mut samples: std::collections::BTreeMap<Labels, f64> = std::collections::BTreeMap::new();
     for outcome in Outcome::ALL {
-        let own = labels([(NAME, "http_requests_total"), ("service", service), ("code", code(outcome))]);
-        *samples.entry(own).or_default() += LoadStats::of(&stats, outcome) as f64;
+        let pairs = labels([(NAME, "http_requests_total"), ("service", service), ("code", code(outcome))]);
+        *samples.entry(pairs).or_default() += LoadStats::of(&stats, outcome) as f64;
     }
     let mut observed = |bound: &str, count: u64| {
         let name = "http_request_duration_seconds_bucket";
@@ -236,16 +239,16 @@ fn front_door(load: &Load, by_customer: Option<SimTime>) -> Vec<(Labels, f64)> {
     };
     for millis in BUCKETS {
         let bound = format!("{}.{:03}", millis / 1_000, millis % 1_000);
-        let count = load.latency().within(SimDuration::from_millis(millis));
+        let count = load.latency().count_within(SimDuration::from_millis(millis));
         observed(bound.trim_end_matches('0').trim_end_matches('.'), count);
     }
     observed("+Inf", load.latency().count());
     if let Some(since) = by_customer {
-        // Every request comes from somebody else.
+        // Every request comes from a different customer.
         for number in 0..load.since(since).total() {
             let customer = format!("c{number:06}");
-            let own = [(NAME, "http_customer_requests_total"), ("service", service), ("customer", &customer)];
-            samples.insert(labels(own), 1.0);
+            let pairs = [(NAME, "http_customer_requests_total"), ("service", service), ("customer", &customer)];
+            samples.insert(labels(pairs), 1.0);
         }
     }
     samples.into_iter().collect()

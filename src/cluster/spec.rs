@@ -1,4 +1,4 @@
-//! What a cluster is made of, as a scenario's `cluster:` says it.
+//! The cluster specification: the `cluster:` section of a scenario.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -20,53 +20,54 @@ use super::addon::Addon;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ClusterSpec {
-    /// How many masters there are: 1, 3 or 5. Each runs etcd, kube-apiserver, kube-scheduler and kube-controller-manager.
+    /// The number of control plane nodes: 1, 3 or 5. Each runs etcd, kube-apiserver, kube-scheduler and
+    /// kube-controller-manager.
     pub control_planes: u32,
-    /// Whether the masters show up as Nodes, tainted `node-role.kubernetes.io/control-plane:NoSchedule`.
+    /// Whether the control plane machines register as Nodes, tainted `node-role.kubernetes.io/control-plane:NoSchedule`.
     pub control_plane_nodes: bool,
     /// The worker nodes.
     pub nodes: Vec<NodePool>,
-    /// The calendar instant at which the cluster is born, like `2026-03-01T02:00:00Z`; 2026-01-05T08:00:00Z, a Monday, when
-    /// absent, and never earlier than that.
+    /// The cluster's creation time, like `2026-03-01T02:00:00Z`. The default and earliest value is 2026-01-05T08:00:00Z, a
+    /// Monday.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub born: Option<String>,
-    /// Who may do what: the modes of `--authorization-mode`, asked in turn; `[Node, RBAC]` when absent, as kubeadm sets it.
+    /// The modes of `--authorization-mode`, evaluated in order; `[Node, RBAC]` when absent, as kubeadm sets it.
     pub authorization: Vec<Mode>,
     /// How kube-scheduler is set up: a `KubeSchedulerConfiguration`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scheduler: Option<podlab_scheduler::Configuration>,
     /// Features that are switched on although v1.36 leaves them off.
     pub feature_gates: FeatureGates,
-    /// How much etcd may hold (`--quota-backend-bytes`), like `8Gi`; beyond that it refuses every write until an alarm is
-    /// taken back.
+    /// etcd's storage quota (`--quota-backend-bytes`), like `8Gi`; beyond it, etcd rejects every write until the alarm is
+    /// disarmed.
     pub etcd_quota: String,
-    /// What is installed beside Kubernetes itself; nothing when absent, as kubeadm leaves it.
+    /// Add-ons to install; none when absent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub addons: Vec<Addon>,
-    /// The network plugin that is installed, as Pods that everybody can see. When absent, every machine has flannel from its
-    /// beginning, without Pods; `{}` is a cluster without any, whose nodes wait for somebody to install one.
+    /// The network plugin, installed as Pods. When absent, flannel is built into every machine, without Pods; `{}` gives a
+    /// cluster whose nodes wait for a plugin to be installed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkSpec>,
-    /// Names: the domain of the cluster, and what is known outside.
+    /// The cluster domain and external DNS records.
     #[serde(skip_serializing_if = "DnsSpec::is_default")]
     pub dns: DnsSpec,
     /// How kube-proxy is set up on every node.
     #[serde(skip_serializing_if = "is_default")]
     pub kube_proxy: ProxySpec,
-    /// How fast things are; every hop has a default that is small and not zero.
+    /// Latencies; each has a small, non-zero default.
     pub delays: Delays,
 }
 
-/// Names inside and outside the cluster.
+/// DNS inside and outside the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct DnsSpec {
     /// The domain of the cluster (`networking.dnsDomain` of kubeadm, `--cluster-domain` of the kubelets).
     pub domain: String,
-    /// Names outside that the name server of the machines knows, with their addresses.
+    /// External host names and their addresses, served by the nodes' upstream name server.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub names: BTreeMap<String, IpAddr>,
-    /// Further name servers outside by their addresses, with the names that they know.
+    /// Additional external name servers by address, each with its records.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub servers: BTreeMap<IpAddr, BTreeMap<String, IpAddr>>,
 }
@@ -94,19 +95,19 @@ pub struct NetworkSpec {
     /// Which plugin is installed from the beginning; none when absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub plugin: Option<Plugin>,
-    /// The largest packet that Pods send, in bytes; what the plugin uses by itself when absent.
+    /// The Pod MTU in bytes; the plugin's default when absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mtu: Option<u32>,
 }
 
-/// Worker nodes of one make.
+/// A group of identical worker nodes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct NodePool {
     /// The first part of their names: `node` gives `node-1`, `node-2`, …; a pool of one keeps the bare name if it ends in a
     /// digit.
     pub name: String,
-    /// How many.
+    /// The number of nodes.
     pub count: u32,
     /// A pool of one keeps the bare name, whatever it ends in.
     #[serde(skip)]
@@ -114,22 +115,22 @@ pub struct NodePool {
     pub keeps_name: bool,
     /// What Pods may use: `cpu`, `memory`, `pods`, `ephemeral-storage` and anything else a device plugin would announce.
     pub allocatable: BTreeMap<String, String>,
-    /// Labels beside those every node has.
+    /// Labels in addition to the standard ones.
     pub labels: BTreeMap<String, String>,
     /// Taints: `key=value:Effect` or `key:Effect`.
     pub taints: Vec<String>,
-    /// The network segment they are in. Plugins that wrap nothing reach only nodes of the same one.
+    /// The nodes' network segment. Plugins without encapsulation reach only nodes in the same segment.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub segment: String,
     /// Images of the catalogue that are on their disks from the start, imported and never pulled.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub images: Vec<String>,
-    /// How their kubelets are set up: the part of a `KubeletConfiguration` that podlab follows.
+    /// The subset of a `KubeletConfiguration` that podlab supports.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kubelet: Option<KubeletConfiguration>,
 }
 
-/// How long the hops of a change take, in microseconds.
+/// Latencies in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct Delays {
@@ -139,7 +140,8 @@ pub struct Delays {
     pub watch: u64,
     /// Writing to etcd's disk (fsync).
     pub disk: u64,
-    /// What a kube-proxy needs, at the most, until it programs a change of endpoints; writing it takes longer the more there is.
+    /// The maximum delay before a kube-proxy starts to program an endpoint change; the sync itself takes longer the more rules
+    /// there are.
     pub proxy: u64,
 }
 
@@ -188,82 +190,42 @@ impl Default for Delays {
     }
 }
 
-/// A cluster that cannot be built.
+/// Why a cluster spec is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SpecError {
-    /// Not 1, 3 or 5 masters.
     #[error("controlPlanes: {0} masters cannot be built; use 1, 3 or 5 (an even number tolerates no more failures)")]
     ControlPlanes(u32),
-    /// The instant of birth is none.
     #[error("born: \"{0}\" is no instant; write it like 2026-03-01T02:00:00Z")]
     Born(String),
-    /// Two machines would have the same name.
     #[error("nodes: two nodes would be called \"{0}\"; give each pool a name of its own")]
     DuplicateNode(String),
-    /// More nodes than Kubernetes supports.
     #[error("nodes: {0} nodes are more than the 5000 that Kubernetes supports")]
     TooManyNodes(u64),
-    /// An amount is no quantity.
     #[error("nodes: allocatable {resource} \"{amount}\" of pool \"{pool}\" is no quantity; write it like 500m, 4, 8Gi")]
-    Quantity {
-        /// The pool.
-        pool: String,
-        /// The resource.
-        resource: String,
-        /// What was written.
-        amount: String,
-    },
-    /// The limit of etcd is no amount of bytes.
+    Quantity { pool: String, resource: String, amount: String },
     #[error("etcdQuota: \"{0}\" is no amount; write it like 2Gi")]
     EtcdQuota(String),
-    /// No packet is so large, or so small.
     #[error("network: mtu {0} cannot be; write a number from 576 to 9000")]
     Mtu(u32),
-    /// A taint that cannot be read.
     #[error("nodes: taint \"{taint}\" of pool \"{pool}\" cannot be read; write key=value:NoSchedule")]
-    Taint {
-        /// The pool.
-        pool: String,
-        /// What was written.
-        taint: String,
-    },
-    /// A client whose target is no address.
+    Taint { pool: String, taint: String },
     #[error("load: target \"{target}\" of client \"{name}\" cannot be read; write http://host:port/path")]
-    Load {
-        /// The client.
-        name: String,
-        /// What was written.
-        target: String,
-    },
-    /// A client that stands nowhere.
+    Load { name: String, target: String },
     #[error("load: client \"{name}\" cannot send from \"{from}\"; write pod/NAME or outside")]
-    LoadFrom {
-        /// The client.
-        name: String,
-        /// What was written.
-        from: String,
-    },
-    /// The scenario's images cannot be laid over the catalogue.
+    LoadFrom { name: String, from: String },
+    /// The scenario's images cannot be merged into the catalogue.
     #[error("images: {0}")]
     Images(String),
-    /// The kubelets of a pool would not start.
+    /// A pool's kubelet configuration is invalid.
     #[error("nodes: kubelet of pool \"{pool}\": {why}")]
-    Kubelet {
-        /// The pool.
-        pool: String,
-        /// What is wrong.
-        why: String,
-    },
-    /// The scheduler cannot be set up so.
+    Kubelet { pool: String, why: String },
     #[error("scheduler: {0}")]
     Scheduler(podlab_scheduler::ConfigurationError),
-    /// A name no machine may have.
     #[error("nodes: \"{0}\" is no node name; use lower case letters, digits and '-'")]
     Name(String),
 }
 
 impl NodePool {
-    /// The names of its nodes.
     pub fn names(&self) -> impl Iterator<Item = String> + '_ {
         let is_numbered = self.name.ends_with(|last: char| last.is_ascii_digit());
         let keeps_name = self.count == 1 && (self.keeps_name || is_numbered);
@@ -276,19 +238,18 @@ impl NodePool {
 }
 
 impl ClusterSpec {
-    /// The names of the masters.
-    pub fn master_names(&self) -> impl Iterator<Item = String> + '_ {
+    pub fn control_plane_names(&self) -> impl Iterator<Item = String> + '_ {
         (1..=self.control_planes).map(|number| format!("master-{number}"))
     }
 
-    /// The instant of its birth on the simulated clock.
+    /// `born` on the simulated clock.
     #[must_use]
-    pub fn birth(&self) -> SimTime {
+    pub fn start_time(&self) -> SimTime {
         let born = self.born.as_deref().and_then(|text| text.parse().ok());
         born.map_or(SimTime::ZERO, time::sim_time)
     }
 
-    /// How many bytes etcd may hold; `None` when what was written is no amount.
+    /// `None` unless `etcd_quota` is a positive quantity.
     #[must_use]
     pub fn etcd_quota_bytes(&self) -> Option<u64> {
         let quota = self.etcd_quota.parse::<Quantity>().ok()?;
@@ -298,7 +259,7 @@ impl ClusterSpec {
     /// Checks that the cluster can be built.
     ///
     /// # Errors
-    /// The first thing that is wrong, with what to write instead.
+    /// The first invalid setting, with a hint on how to fix it.
     pub fn check(&self) -> Result<(), SpecError> {
         if !matches!(self.control_planes, 1 | 3 | 5) {
             return Err(SpecError::ControlPlanes(self.control_planes));
@@ -309,8 +270,8 @@ impl ClusterSpec {
         if self.etcd_quota_bytes().is_none() {
             return Err(SpecError::EtcdQuota(self.etcd_quota.clone()));
         }
-        if let Some(told) = &self.scheduler {
-            told.profiles().map_err(SpecError::Scheduler)?;
+        if let Some(config) = &self.scheduler {
+            config.profiles().map_err(SpecError::Scheduler)?;
         }
         if let Some(mtu) =
             self.network.as_ref().and_then(|network| network.mtu).filter(|mtu| !(576..=9_000).contains(mtu))
@@ -321,7 +282,7 @@ impl ClusterSpec {
         if total > 5_000 {
             return Err(SpecError::TooManyNodes(total));
         }
-        let mut seen: std::collections::BTreeSet<String> = self.master_names().collect();
+        let mut seen: std::collections::BTreeSet<String> = self.control_plane_names().collect();
         for pool in &self.nodes {
             pool.check()?;
             for name in pool.names() {
@@ -353,12 +314,12 @@ impl NodePool {
         if let Some(Err(why)) = self.kubelet.as_ref().map(KubeletConfiguration::settings) {
             return Err(SpecError::Kubelet { pool: self.name.clone(), why });
         }
-        let unread = self.taints.iter().find(|taint| parse_taint(taint).is_none());
-        unread.map_or(Ok(()), |taint| Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() }))
+        let invalid = self.taints.iter().find(|taint| parse_taint(taint).is_none());
+        invalid.map_or(Ok(()), |taint| Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() }))
     }
 }
 
-/// `key=value:Effect` or `key:Effect`, taken apart.
+/// Parses `key=value:Effect` or `key:Effect`.
 #[must_use]
 pub fn parse_taint(text: &str) -> Option<(String, Option<String>, String)> {
     let (rest, effect) = text.rsplit_once(':')?;

@@ -1,5 +1,5 @@
-//! The control plane as static Pods, so that one can see it, read it and break it: what kubeadm writes to
-//! `/etc/kubernetes/manifests` of a master.
+//! The control plane's static Pod manifests, as kubeadm writes them to `/etc/kubernetes/manifests`. They let learners inspect
+//! and break the control plane.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use podlab_machine::fs::{File, Node};
 use podlab_model::{KUBERNETES_VERSION, yaml};
 
 use super::fault::ComponentName;
-use super::world::Cluster;
+use super::state::Cluster;
 
 /// The tag of etcd that kubeadm v1.36 asks for. Source: `cmd/kubeadm/app/constants/constants.go`, `DefaultEtcdVersion`.
 pub(super) const ETCD_TAG: &str = "3.6.6-0";
@@ -26,24 +26,20 @@ const COMPONENTS: [ComponentName; 4] = [
     ComponentName::KubeScheduler,
 ];
 
-/// A file of a master's `/etc/kubernetes/manifests`.
+/// A file in `/etc/kubernetes/manifests`.
 pub(super) struct Manifest {
-    /// The image that it asks for.
     pub(super) image: String,
-    /// Where it is.
     path: [String; 4],
     text: String,
 }
 
-/// The files of a master on which everything runs.
 pub(super) fn manifests() -> Vec<Manifest> {
     COMPONENTS.into_iter().map(manifest).collect()
 }
 
-/// Puts a file on a machine.
 pub(super) fn install(manifest: &Manifest, machine: &mut Machine) {
-    let file = Node::File(File::of(manifest.text.as_bytes(), 0o600));
-    // The folder is there from the beginning.
+    let file = Node::File(File::new(manifest.text.as_bytes(), 0o600));
+    // The directory exists from boot.
     machine.host_files_mut().put(&manifest.path, file).unwrap_or_default();
 }
 
@@ -52,7 +48,7 @@ fn path(component: ComponentName) -> [String; 4] {
     [etc, kubernetes, manifests, format!("{}.yaml", component.as_str())]
 }
 
-/// What kubeadm asks for each. Source: `cmd/kubeadm/app/phases/controlplane/manifests.go`, `phases/etcd/local.go`.
+/// Source: `cmd/kubeadm/app/phases/controlplane/manifests.go`, `phases/etcd/local.go`.
 fn cpu_request(component: ComponentName) -> &'static str {
     match component {
         ComponentName::KubeApiserver => "250m",
@@ -86,44 +82,47 @@ fn manifest(component: ComponentName) -> Manifest {
 }
 
 impl Cluster {
-    /// A component was stopped or started: its file goes or comes back, and its Pod follows.
-    pub(super) fn rewrite_static_pods(&mut self, place: &str) {
-        let (Some(worker), Ok(master)) = (self.worker_by_name.get(place).copied(), self.master_named(place)) else {
+    /// Removes the manifests of stopped components and restores those of started ones, so that their Pods follow.
+    pub(super) fn rewrite_static_pods(&mut self, host: &str) {
+        let (Some(node_index), Ok(control_plane)) =
+            (self.node_by_name.get(host).copied(), self.find_control_plane_node(host))
+        else {
             return;
         };
         for component in COMPONENTS {
-            let (is_up, is_there) = (self.is_meant_to_run(component, master), self.has_manifest(component, worker));
-            let machine = &mut self.worker_mut(worker).machine;
-            if is_up && !is_there {
+            let (is_up, has_manifest) =
+                (self.should_run(component, control_plane), self.has_manifest(component, node_index));
+            let machine = &mut self.node_mut(node_index).machine;
+            if is_up && !has_manifest {
                 install(&manifest(component), machine);
-            } else if !is_up && is_there {
+            } else if !is_up && has_manifest {
                 machine.host_files_mut().remove(&path(component));
             }
         }
-        if self.actors[self.workers[worker].actor.0 as usize].is_up {
-            self.with_kubelet(worker, CauseId::NONE, Kubelet::check_manifests);
+        if self.actors[self.nodes[node_index].actor.0 as usize].is_up {
+            self.with_kubelet(node_index, CauseId::NONE, Kubelet::check_manifests);
         }
     }
 
-    /// Somebody changed the files of a machine: on a master, what has no file any more stops, and what has one again starts.
-    pub(super) fn follow_manifests(&mut self, worker: usize) {
-        let place = Arc::clone(&self.workers[worker].name);
-        let Ok(master) = self.master_named(&place) else { return };
+    /// On a control plane node, stops components whose manifest was removed and starts those whose manifest is back.
+    pub(super) fn sync_components_with_manifests(&mut self, node_index: usize) {
+        let host = Arc::clone(&self.nodes[node_index].name);
+        let Ok(control_plane) = self.find_control_plane_node(&host) else { return };
         for component in COMPONENTS {
-            match (self.is_meant_to_run(component, master), self.has_manifest(component, worker)) {
-                (true, false) => self.stop_component(component, &place, CauseId::NONE),
-                (false, true) => self.start_component(component, &place),
+            match (self.should_run(component, control_plane), self.has_manifest(component, node_index)) {
+                (true, false) => self.stop_component(component, &host, CauseId::NONE),
+                (false, true) => self.start_component(component, &host),
                 _ => {}
             }
         }
     }
 
-    fn has_manifest(&self, component: ComponentName, worker: usize) -> bool {
-        self.workers[worker].machine.host_files().get(&path(component)).is_some()
+    fn has_manifest(&self, component: ComponentName, node_index: usize) -> bool {
+        self.nodes[node_index].machine.host_files().get(&path(component)).is_some()
     }
 
-    fn is_meant_to_run(&self, component: ComponentName, master: usize) -> bool {
-        let entry = &self.masters[master];
+    fn should_run(&self, component: ComponentName, control_plane: usize) -> bool {
+        let entry = &self.control_plane_nodes[control_plane];
         let is_up = |id: super::actor::ActorId| self.actors[id.0 as usize].is_up;
         match component {
             ComponentName::Etcd => entry.etcd_is_up,

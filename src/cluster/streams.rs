@@ -1,4 +1,4 @@
-//! Open connections from outside to a kubelet: what is typed into a command, and what goes through a forwarded port.
+//! Streams from external clients to a kubelet: stdin of exec and attach, and port forwarding.
 
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -7,60 +7,55 @@ use podlab_kubelet::{StreamId, StreamInput};
 pub use podlab_machine::cri::HttpResponse;
 use podlab_machine::cri::{HttpRequest, SandboxId, SocketOutcome};
 
+use super::external::{ExternalMessage, ExternalResponse};
 use super::input::ForwardedRequest;
-use super::outside::{Answer, Told};
+use super::state::Cluster;
 use super::traffic::Origin;
-use super::world::Cluster;
 
-/// Where a connection from outside has come out.
+/// The kubelet end of an external stream.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Far {
-    /// The machine.
-    pub(super) worker: usize,
-    /// The stream as its kubelet knows it.
+pub(super) struct StreamTarget {
+    pub(super) node_index: usize,
     pub(super) stream: StreamId,
     /// The sandbox whose ports are forwarded.
     pub(super) sandbox: Option<SandboxId>,
 }
 
-/// How a connection through a forwarded port fared.
+/// The outcome of a port-forward connection.
 #[derive(Clone, Debug)]
-pub enum Forwarded {
-    /// It stands.
+pub enum ForwardOutcome {
     Connected,
-    /// A request was answered.
-    Answered(HttpResponse),
-    /// It could not be made, in the words of the runtime.
+    Response(HttpResponse),
+    /// Carries the container runtime's error message.
     Refused(String),
-    /// It was closed by the other side.
+    /// Closed by the peer.
     Closed,
 }
 
 impl Cluster {
-    /// Someone outside says something on an open connection.
-    pub(super) fn accept_said(&mut self, call: u64, said: &StreamInput) {
-        let Some(far) = self.outside.far(call) else { return };
-        self.speak(far.worker, far.stream, said, CauseId::NONE);
+    pub(super) fn on_stream_input(&mut self, call: u64, input: &StreamInput) {
+        let Some(target) = self.external.stream_target(call) else { return };
+        self.write_to_stream(target.node_index, target.stream, input, CauseId::NONE);
     }
 
-    /// Passes on what someone says on an open connection, as long as the machine can be reached.
-    pub(super) fn speak(&mut self, worker: usize, stream: StreamId, said: &StreamInput, cause: CauseId) {
-        if self.is_reachable(worker) {
-            self.with_kubelet(worker, cause, |kubelet, host, ctx| kubelet.write_input(stream, said, host, ctx));
+    /// Passes input to the kubelet; drops it if the kubelet is unreachable.
+    pub(super) fn write_to_stream(&mut self, node_index: usize, stream: StreamId, input: &StreamInput, cause: CauseId) {
+        if self.is_kubelet_reachable(node_index) {
+            self.with_kubelet(node_index, cause, |kubelet, host, ctx| kubelet.write_input(stream, input, host, ctx));
         }
     }
 
-    fn is_reachable(&self, worker: usize) -> bool {
-        let entry = &self.workers[worker];
-        entry.is_on && self.actors[entry.actor.0 as usize].is_up && !self.is_cut_off(&entry.name)
+    fn is_kubelet_reachable(&self, node_index: usize) -> bool {
+        let entry = &self.nodes[node_index];
+        entry.is_on && self.actors[entry.actor.0 as usize].is_up && !self.is_partitioned(&entry.name)
     }
 
-    /// A connection through a forwarded port is made, or a request is sent over it.
-    pub(super) fn accept_forward(&mut self, call: u64, connection: u32, port: u16, request: Option<ForwardedRequest>) {
-        let Some(far) = self.outside.far(call) else { return };
-        let (Some(sandbox), true) = (far.sandbox, self.is_reachable(far.worker)) else { return };
+    /// Opens a connection through a forwarded port, or sends a request over it.
+    pub(super) fn on_port_forward(&mut self, call: u64, connection: u32, port: u16, request: Option<ForwardedRequest>) {
+        let Some(target) = self.external.stream_target(call) else { return };
+        let (Some(sandbox), true) = (target.sandbox, self.is_kubelet_reachable(target.node_index)) else { return };
         let now = self.now;
-        let entry = self.worker_mut(far.worker);
+        let entry = self.node_mut(target.node_index);
         let socket = match request {
             Some(request) => {
                 let from = Some(IpAddr::V4(Ipv4Addr::LOCALHOST));
@@ -80,22 +75,25 @@ impl Cluster {
             None => entry.machine.local_connect(now, sandbox, port, CauseId::NONE),
         };
         entry.sockets.insert(socket, Origin::Forward { call, connection, port });
-        self.set_machine_wake(far.worker);
+        self.schedule_machine_wake(target.node_index);
     }
 
-    /// A connection through a forwarded port has come to something.
-    pub(super) fn on_forwarded(&mut self, call: u64, connection: u32, port: u16, outcome: SocketOutcome) {
-        let Some(far) = self.outside.far(call) else { return };
-        let how = match outcome {
-            SocketOutcome::Connected => Forwarded::Connected,
-            SocketOutcome::Answered(response) => Forwarded::Answered(response),
+    pub(super) fn on_port_forward_done(&mut self, call: u64, connection: u32, port: u16, outcome: SocketOutcome) {
+        let Some(target) = self.external.stream_target(call) else { return };
+        let result = match outcome {
+            SocketOutcome::Connected => ForwardOutcome::Connected,
+            SocketOutcome::Answered(response) => ForwardOutcome::Response(response),
             SocketOutcome::Refused => {
-                let sandbox = far.sandbox.map(|sandbox| sandbox.to_string()).unwrap_or_default();
-                Forwarded::Refused(refused_text(port, &sandbox))
+                let sandbox = target.sandbox.map(|sandbox| sandbox.to_string()).unwrap_or_default();
+                ForwardOutcome::Refused(refused_text(port, &sandbox))
             }
-            SocketOutcome::Reset | SocketOutcome::Unreachable => Forwarded::Closed,
+            SocketOutcome::Reset | SocketOutcome::Unreachable => ForwardOutcome::Closed,
         };
-        self.outside.tell(Told { call, at: self.now, answer: Answer::Forwarded { connection, how } });
+        self.external.send(ExternalMessage {
+            call,
+            at: self.now,
+            response: ExternalResponse::Forwarded { connection, outcome: result },
+        });
     }
 }
 

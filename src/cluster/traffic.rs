@@ -1,5 +1,5 @@
-//! Requests between machines: a name is resolved, kube-proxy chooses an endpoint, a connection is made, an answer comes
-//! back. Senders are the declared [clients](super::clients) and the processes in containers.
+//! Traffic between machines: DNS resolution, endpoint selection by kube-proxy, connection and response. The senders are [load
+//! clients](super::load_clients) and processes in containers.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -12,133 +12,107 @@ use podlab_machine::cri::{
 };
 use podlab_machine::data::etcd;
 use podlab_network::load::Connection;
-use podlab_network::proxy::conntrack::TCP_STAYS;
+use podlab_network::proxy::conntrack::TCP_TIMEOUT;
 use podlab_network::{Outcome, Route};
 
 use super::anonymous;
+use super::connection_path::{PathEnd, Sender};
 use super::signal::Signal;
-use super::way::{End, Sender};
-use super::world::Cluster;
+use super::state::Cluster;
 
 /// Who sent a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// A declared client, and the number of its request.
+    /// A load client: its index and the request number.
     Load(usize, u64),
     /// A process on a machine.
     Process(usize, OutgoingId),
-    /// A program outside, through a forwarded port.
+    /// An external client, through a forwarded port.
     Forward {
-        /// The request that has opened the way.
+        /// The port-forward request.
         call: u64,
-        /// The number of the connection.
         connection: u32,
-        /// The port.
         port: u16,
     },
-    /// A balancer that passes a request on: which request, which attempt.
+    /// A reverse proxy: request ID and attempt.
     Proxied(u64, u32),
-    /// An API server that asks a webhook: which master, which of its requests, which call.
+    /// An API server calling a webhook: control plane node index, API request and call number.
     Webhook(usize, RequestId, u32),
 }
 
-/// The next step of a request that is on its way.
+/// The next step of a request in flight.
 #[derive(Clone, Debug)]
 pub enum Hop {
     /// A connection attempt reaches the machine that has, or had, the address.
     Arrive {
-        /// Who sent it.
         origin: Origin,
-        /// The machine.
-        worker: usize,
-        /// The address.
+        node_index: usize,
         to: SocketAddr,
         /// The HTTP request; only a TCP connection when absent.
         request: Option<HttpRequest>,
-        /// What led to it.
         cause: CauseId,
     },
-    /// A question of `etcdctl` reaches a member.
-    Store {
-        /// Who asks.
+    /// An `etcdctl` request reaches a member.
+    EtcdRequest { origin: Origin, control_plane: usize, body: Vec<u8> },
+    /// A DNS response reaches the client.
+    DnsResponse {
         origin: Origin,
-        /// The master.
-        master: usize,
-        /// The question.
-        body: Vec<u8>,
-    },
-    /// A name server's answer reaches whoever asked.
-    Named {
-        /// Who asked.
-        origin: Origin,
-        /// What it says.
         outcome: DnsOutcome,
-        /// The process that says it, if it is one of this cluster.
-        door: Option<usize>,
+        /// The responding server, if it runs in a Pod.
+        addon_index: Option<usize>,
     },
-    /// A declared client has learnt an address at last.
+    /// A load client's slow DNS lookup completes.
     Resolved {
-        /// Which client.
         load: usize,
-        /// The number of its request.
+        /// The request number.
         number: u64,
-        /// The address.
         ip: IpAddr,
     },
-    /// News reach the sender.
-    Return {
-        /// Who sent it.
-        origin: Origin,
-        /// What became of it.
-        result: OutgoingResult,
-    },
-    /// The sender's patience is over.
-    Timeout {
-        /// Who sent it.
-        origin: Origin,
-    },
+    /// The result reaches the sender.
+    Return { origin: Origin, result: OutgoingResult },
+    /// The sender's timeout expires.
+    Timeout { origin: Origin },
 }
 
 impl Cluster {
-    /// A process asks something of the world.
+    /// Handles a network operation of a process.
     pub(super) fn on_outgoing(
         &mut self,
-        worker: usize,
+        node_index: usize,
         sandbox: SandboxId,
         id: OutgoingId,
-        what: Outgoing,
+        outgoing: Outgoing,
         cause: CauseId,
     ) {
-        let origin = Origin::Process(worker, id);
-        let entry = &self.workers[worker];
+        let origin = Origin::Process(node_index, id);
+        let entry = &self.nodes[node_index];
         let from = entry.machine.sandbox(sandbox).and_then(|sandbox| sandbox.config.ip);
         let sender = Sender { node: Some(Arc::clone(&entry.name)), ip: from, port: None };
-        match what {
+        match outgoing {
             Outgoing::Dns { server, name, record, port } => {
                 let sender = Sender { port, ..sender };
                 let options = entry.machine.sandbox(sandbox).map(|sandbox| sandbox.config.dns.options.clone());
-                // Who loses a question waits until its own patience ends.
-                if !self.loses_question(&sender, server, &options.unwrap_or_default(), record) {
-                    self.ask_name_server(origin, &sender, server, &name, record);
+                // If the query is dropped, the process waits for its own timeout.
+                if !self.conntrack_drops_query(&sender, server, &options.unwrap_or_default(), record) {
+                    self.query_name_server(origin, &sender, server, &name, record);
                 }
             }
             Outgoing::Http { to, request } => {
                 let request = HttpRequest { from, ..request };
-                self.send_out(origin, &sender, to, Some(request), cause);
+                self.open_connection(origin, &sender, to, Some(request), cause);
             }
-            Outgoing::Tcp { to } => self.send_out(origin, &sender, to, None, cause),
+            Outgoing::Tcp { to } => self.open_connection(origin, &sender, to, None, cause),
             Outgoing::Conntrack => {
                 let is_host = entry.machine.sandbox(sandbox).is_some_and(|sandbox| sandbox.config.host_network);
                 let table =
-                    if is_host { self.conntrack_of(&Arc::clone(&entry.name)) } else { ConntrackTable::default() };
-                self.return_to(origin, OutgoingResult::Conntrack(table), SimDuration::ZERO);
+                    if is_host { self.conntrack_table(&Arc::clone(&entry.name)) } else { ConntrackTable::default() };
+                self.send_result(origin, OutgoingResult::Conntrack(table), SimDuration::ZERO);
             }
-            Outgoing::Echo { to } => self.echo(origin, &sender, to),
+            Outgoing::Echo { to } => self.ping(origin, &sender, to),
         }
     }
 
-    /// The connections that the kernel of a machine keeps in mind.
-    fn conntrack_of(&self, node: &str) -> ConntrackTable {
+    fn conntrack_table(&self, node: &str) -> ConntrackTable {
         let tables = &self.network.1.conntrack;
         let insert_failed = tables.insert_failed(node);
         ConntrackTable {
@@ -149,21 +123,21 @@ impl Cluster {
         }
     }
 
-    /// Whether a client goes on after it has seen the certificate; where there is no answer, there is nothing to doubt.
-    fn believes(&self, host: &str, result: &OutgoingResult) -> bool {
+    /// Whether the client accepts the server's certificate. True if the connection failed before the handshake.
+    fn is_tls_valid(&self, host: &str, result: &OutgoingResult) -> bool {
         match result {
-            OutgoingResult::Http(response) => response.certificate.as_ref().is_some_and(|shown| {
-                let trusted = [Certificate::clone(shown)];
-                shown.mistrust(host, &trusted, self.now).is_none()
+            OutgoingResult::Http(response) => response.certificate.as_ref().is_some_and(|certificate| {
+                let trusted = [Certificate::clone(certificate)];
+                certificate.verify_error(host, &trusted, self.now).is_none()
             }),
-            // Somebody has accepted the connection who speaks no TLS.
+            // The peer accepted the connection but does not speak TLS.
             OutgoingResult::Connected => false,
             _ => true,
         }
     }
 
-    /// Sends a connection on its [way](super::way).
-    pub(super) fn send_out(
+    /// Opens a connection along its [path](super::connection_path) and sends the request, if any.
+    pub(super) fn open_connection(
         &mut self,
         origin: Origin,
         sender: &Sender,
@@ -172,82 +146,97 @@ impl Cluster {
         cause: CauseId,
     ) {
         let mut random = self.traffic_random.clone();
-        let way = self.way(sender, to, &mut random);
+        let path = self.tcp_path(sender, to, &mut random);
         self.traffic_random = random;
-        let soon = SimDuration::from_micros(self.spec.delays.network);
+        let network_delay = SimDuration::from_micros(self.spec.delays.network);
         let network = &mut self.network.1;
         let entries = request.as_ref().map_or(1, |request| request.weight);
-        if !way.decided_on.is_empty() && !network.conntrack.admit(&way.decided_on, entries, self.now, TCP_STAYS) {
-            // The kernel of that node writes `nf_conntrack: table full, dropping packet`, and nobody is told.
+        if !path.routing_node.is_empty()
+            && !network.conntrack.try_insert(&path.routing_node, entries, self.now, TCP_TIMEOUT)
+        {
+            // The kernel logs `nf_conntrack: table full, dropping packet`; the sender is not notified.
             return;
         }
         let mut lookup = SimDuration::ZERO;
-        if let Some(Route::Chosen(choice)) = &way.route {
-            network.lead(choice, (sender.ip, sender.port), self.now);
+        if let Some(Route::Chosen(choice)) = &path.route {
+            network.record_choice(choice, (sender.ip, sender.port), self.now);
             lookup = network.proxy().mode.lookup_time(network.table().size());
         }
-        match way.end {
-            End::Arrives(worker, to) => {
-                let there = Arc::clone(&self.workers[worker].name);
-                let payload = request.as_ref().map_or(0, |request| size(&request.headers, request.body.len()));
-                let Some(delay) = self.crossing(&way.decided_on, &there, payload) else { return };
+        match path.end {
+            PathEnd::Arrives(node_index, to) => {
+                let target = Arc::clone(&self.nodes[node_index].name);
+                let payload = request.as_ref().map_or(0, |request| message_size(&request.headers, request.body.len()));
+                let Some(delay) = self.transit_time(&path.routing_node, &target, payload) else { return };
                 let delay = delay + lookup;
                 if let Origin::Load(load, number) = origin {
-                    self.loads[load].connected(number, Connection { worker, to });
+                    self.loads[load].connected(number, Connection { node_index, to });
                 }
-                let from = self.seen_as(way.route.as_ref(), &there);
+                let from = self.snat_address(path.route.as_ref(), &target);
                 let request =
                     request.map(|request| HttpRequest { port: to.port(), from: from.or(request.from), ..request });
-                self.after(delay, Signal::Hop(Box::new(Hop::Arrive { origin, worker, to, request, cause })));
+                self.schedule_after(
+                    delay,
+                    Signal::Hop(Box::new(Hop::Arrive { origin, node_index, to, request, cause })),
+                );
             }
-            End::Server(server) => {
-                let there = Arc::clone(&self.masters[server].name);
-                let Some(delay) = self.crossing(&way.decided_on, &there, 0) else { return };
-                let answer = request.map_or(OutgoingResult::Connected, |request| anonymous::answer(&request, &there));
-                self.return_to(origin, answer, delay * 2);
+            PathEnd::ApiServer(server) => {
+                let target = Arc::clone(&self.control_plane_nodes[server].name);
+                let Some(delay) = self.transit_time(&path.routing_node, &target, 0) else { return };
+                let response =
+                    request.map_or(OutgoingResult::Connected, |request| anonymous::respond(&request, &target));
+                self.send_result(origin, response, delay * 2);
             }
-            End::Store(master) => {
-                let there = Arc::clone(&self.masters[master].name);
-                let Some(delay) = self.crossing(&way.decided_on, &there, 0) else { return };
+            PathEnd::Etcd(control_plane) => {
+                let target = Arc::clone(&self.control_plane_nodes[control_plane].name);
+                let Some(delay) = self.transit_time(&path.routing_node, &target, 0) else { return };
                 match request.filter(|request| *request.method == *etcd::PROTOCOL) {
                     Some(request) => {
-                        self.after(delay, Signal::Hop(Box::new(Hop::Store { origin, master, body: request.body })));
+                        self.schedule_after(
+                            delay,
+                            Signal::Hop(Box::new(Hop::EtcdRequest { origin, control_plane, body: request.body })),
+                        );
                     }
-                    None => self.return_to(origin, OutgoingResult::Connected, delay * 2),
+                    None => self.send_result(origin, OutgoingResult::Connected, delay * 2),
                 }
             }
-            End::Refused => self.return_to(origin, OutgoingResult::Refused, soon),
-            End::NoRoute(_) => self.return_to(origin, OutgoingResult::NoRoute, soon),
-            End::Denied(_) => {
+            PathEnd::Refused => self.send_result(origin, OutgoingResult::Refused, network_delay),
+            PathEnd::NoRoute(_) => self.send_result(origin, OutgoingResult::NoRoute, network_delay),
+            PathEnd::Denied(_) => {
                 if let Origin::Load(load, number) = origin {
-                    self.loads[load].doom(number, Outcome::Denied);
+                    self.loads[load].set_timeout_outcome(number, Outcome::Denied);
                 }
             }
-            // Nobody answers: the sender's own timeout ends it.
-            End::Dropped | End::Off(_) | End::CutOff(..) | End::OtherSegment(..) | End::Private(_) => {}
+            // No response: the sender times out.
+            PathEnd::Dropped
+            | PathEnd::PoweredOff(_)
+            | PathEnd::Partitioned(..)
+            | PathEnd::OtherSegment(..)
+            | PathEnd::Private(_) => {}
         }
     }
 
-    /// How long so many bytes need between two machines; none when they do not come through.
-    pub(super) fn crossing(&mut self, here: &str, there: &str, payload: u64) -> Option<SimDuration> {
-        if !self.fabric.fits(here, there, payload) {
+    /// The time to carry `payload` bytes between two machines; `None` if they are dropped.
+    pub(super) fn transit_time(&mut self, source: &str, target: &str, payload: u64) -> Option<SimDuration> {
+        if !self.fabric.fits_mtu(source, target, payload) {
             return None;
         }
-        let late = self.retransmitted(here, there)?;
-        Some(self.latency(here, there) + late)
+        let retransmission_delay = self.retransmission_delay(source, target)?;
+        Some(self.latency(source, target) + retransmission_delay)
     }
 
     pub(super) fn on_hop(&mut self, hop: Hop) {
         match hop {
-            Hop::Arrive { origin, worker, to, request, cause } => self.on_arrival(origin, worker, to, request, cause),
-            Hop::Store { origin, master, body } => self.on_etcd_call(origin, master, &body),
-            Hop::Return { origin, result } => self.on_return(origin, result),
-            Hop::Named { origin, outcome, door } => self.on_named(origin, outcome, door),
+            Hop::Arrive { origin, node_index, to, request, cause } => {
+                self.on_arrival(origin, node_index, to, request, cause)
+            }
+            Hop::EtcdRequest { origin, control_plane, body } => self.on_etcd_call(origin, control_plane, &body),
+            Hop::Return { origin, result } => self.on_result(origin, result),
+            Hop::DnsResponse { origin, outcome, addon_index } => self.on_dns_response(origin, outcome, addon_index),
             Hop::Resolved { load, number, ip } => self.on_resolved(load, number, ip),
             Hop::Timeout { origin: Origin::Load(load, number) } => {
-                self.on_load_news(load, number, None);
+                self.on_attempt_finished(load, number, None);
             }
-            Hop::Timeout { origin: Origin::Proxied(id, attempt) } => self.on_proxied_timeout(id, attempt),
+            Hop::Timeout { origin: Origin::Proxied(id, attempt) } => self.on_upstream_timeout(id, attempt),
             Hop::Timeout { .. } => {}
         }
     }
@@ -255,39 +244,41 @@ impl Cluster {
     fn on_arrival(
         &mut self,
         origin: Origin,
-        worker: usize,
+        node_index: usize,
         to: SocketAddr,
         request: Option<HttpRequest>,
         cause: CauseId,
     ) {
-        if !self.workers[worker].is_on {
+        if !self.nodes[node_index].is_on {
             return;
         }
-        let Some(sandbox) = self.sandbox_with(worker, to) else {
-            // The address belonged to a Pod that is gone: nobody answers on the bridge.
-            return self.return_to(origin, OutgoingResult::NoRoute, SimDuration::from_secs(3));
+        let Some(sandbox) = self.find_sandbox(node_index, to) else {
+            // The address belonged to a deleted Pod, so nothing replies on the bridge.
+            return self.send_result(origin, OutgoingResult::NoRoute, SimDuration::from_secs(3));
         };
         if let Origin::Proxied(id, attempt) = origin {
-            self.doors.under_way.connected(id, attempt);
+            self.network_addons.in_flight.mark_connected(id, attempt);
         }
-        if let (Some(request), Some(door)) = (&request, self.balancer_behind(worker, sandbox, to.port())) {
-            return self.accept_proxied(door, origin, request.clone(), cause);
+        if let (Some(request), Some(addon_index)) =
+            (&request, self.balancer_listening_on(node_index, sandbox, to.port()))
+        {
+            return self.accept_proxied(addon_index, origin, request.clone(), cause);
         }
         let now = self.now;
-        let entry = self.worker_mut(worker);
-        // Programs speak no TLS: whoever greets so finds an open port, and nobody who understands.
+        let entry = self.node_mut(node_index);
+        // Programs do not speak TLS: a TLS client only gets a TCP connection.
         let socket = match request.filter(|request| request.tls.is_none()) {
             Some(request) => entry.machine.http_request(now, sandbox, request, cause),
             None => entry.machine.tcp_connect(now, sandbox, to.port(), cause),
         };
         entry.sockets.insert(socket, origin);
-        self.set_machine_wake(worker);
+        self.schedule_machine_wake(node_index);
     }
 
-    /// A connection into a machine is over.
-    pub(super) fn on_socket_done(&mut self, worker: usize, origin: Origin, outcome: SocketOutcome) {
+    /// Returns the outcome of an inbound connection to its sender.
+    pub(super) fn on_socket_done(&mut self, node_index: usize, origin: Origin, outcome: SocketOutcome) {
         if let Origin::Forward { call, connection, port } = origin {
-            return self.on_forwarded(call, connection, port, outcome);
+            return self.on_port_forward_done(call, connection, port, outcome);
         }
         let result = match outcome {
             SocketOutcome::Answered(response) => OutgoingResult::Http(response),
@@ -296,79 +287,80 @@ impl Cluster {
             SocketOutcome::Reset => OutgoingResult::Reset,
             SocketOutcome::Unreachable => return,
         };
-        let (here, there) = (self.workers[worker].name.clone(), self.place_of(origin));
+        let (source, target) = (self.nodes[node_index].name.clone(), self.origin_host(origin));
         let payload = match &result {
-            OutgoingResult::Http(response) => size(&response.headers, response.body.len()),
+            OutgoingResult::Http(response) => message_size(&response.headers, response.body.len()),
             _ => 0,
         };
-        if self.reaches(&here, &there)
-            && let Some(delay) = self.crossing(&here, &there, payload)
+        if self.can_reach(&source, &target)
+            && let Some(delay) = self.transit_time(&source, &target, payload)
         {
-            self.return_to(origin, result, delay);
+            self.send_result(origin, result, delay);
         }
     }
 
-    fn place_of(&self, origin: Origin) -> std::sync::Arc<str> {
+    fn origin_host(&self, origin: Origin) -> std::sync::Arc<str> {
         match origin {
             Origin::Load(load, _) => {
                 let sender = self.load_sender(&self.loads[load].spec);
                 sender.and_then(|sender| sender.node).unwrap_or_default()
             }
-            Origin::Process(worker, _) => self.workers[worker].name.clone(),
-            Origin::Proxied(id, _) => self.place_of_proxied(id),
-            Origin::Webhook(server, ..) => self.masters[server].name.clone(),
-            Origin::Forward { call, .. } => {
-                self.outside.far(call).map_or_else(Default::default, |far| self.workers[far.worker].name.clone())
-            }
+            Origin::Process(node_index, _) => self.nodes[node_index].name.clone(),
+            Origin::Proxied(id, _) => self.proxy_host(id),
+            Origin::Webhook(server, ..) => self.control_plane_nodes[server].name.clone(),
+            Origin::Forward { call, .. } => self
+                .external
+                .stream_target(call)
+                .map_or_else(Default::default, |far| self.nodes[far.node_index].name.clone()),
         }
     }
 
-    pub(super) fn return_to(&mut self, origin: Origin, result: OutgoingResult, delay: SimDuration) {
-        self.after(delay, Signal::Hop(Box::new(Hop::Return { origin, result })));
+    pub(super) fn send_result(&mut self, origin: Origin, result: OutgoingResult, delay: SimDuration) {
+        self.schedule_after(delay, Signal::Hop(Box::new(Hop::Return { origin, result })));
     }
 
-    pub(super) fn on_return(&mut self, origin: Origin, result: OutgoingResult) {
+    pub(super) fn on_result(&mut self, origin: Origin, result: OutgoingResult) {
         let now = self.now;
         match origin {
             Origin::Load(load, number) => {
-                if closes(&result) {
+                if closes_connection(&result) {
                     self.loads[load].close(number);
                 }
-                let is_believed =
-                    !self.loads[load].spec.is_secure || self.believes(&self.loads[load].spec.host, &result);
-                let outcome = if is_believed { outcome_of(&result) } else { Outcome::Untrusted };
-                self.on_load_news(load, number, Some(outcome));
+                let is_trusted =
+                    !self.loads[load].spec.is_secure || self.is_tls_valid(&self.loads[load].spec.host, &result);
+                let outcome = if is_trusted { outcome_of(&result) } else { Outcome::Untrusted };
+                self.on_attempt_finished(load, number, Some(outcome));
             }
-            Origin::Proxied(id, attempt) => self.on_proxied_answer(id, attempt, result),
-            Origin::Webhook(server, request, number) => self.on_called(server, request, number, &result),
-            // Such a connection never leaves its machine.
+            Origin::Proxied(id, attempt) => self.on_upstream_response(id, attempt, result),
+            Origin::Webhook(server, request, number) => self.on_webhook_result(server, request, number, &result),
+            // Port-forward connections never leave their node.
             Origin::Forward { .. } => {}
-            Origin::Process(worker, id) => {
-                self.worker_mut(worker).machine.answer_outgoing(now, id, result);
-                self.set_machine_wake(worker);
+            Origin::Process(node_index, id) => {
+                self.node_mut(node_index).machine.complete_outgoing(now, id, result);
+                self.schedule_machine_wake(node_index);
             }
         }
     }
 
-    /// The sandbox that has this address; where several share that of their machine, the one that listens on the port.
-    pub(super) fn sandbox_with(&self, worker: usize, to: SocketAddr) -> Option<SandboxId> {
-        let machine = &self.workers[worker].machine;
+    /// The sandbox with this IP. Among host-network sandboxes, prefers the one that listens on the port.
+    pub(super) fn find_sandbox(&self, node_index: usize, to: SocketAddr) -> Option<SandboxId> {
+        let machine = &self.nodes[node_index].machine;
         let with_address = || machine.sandboxes().filter(|sandbox| sandbox.config.ip == Some(to.ip()));
-        let listening = with_address().find(|sandbox| machine.listening(sandbox.id).contains(&to.port()));
+        let listening = with_address().find(|sandbox| machine.listening_ports(sandbox.id).contains(&to.port()));
         listening.or_else(|| with_address().next()).map(|sandbox| sandbox.id)
     }
 }
 
-/// Whether the server ends the connection with this answer.
-fn closes(result: &OutgoingResult) -> bool {
+/// Whether the response has `Connection: close`.
+fn closes_connection(result: &OutgoingResult) -> bool {
     let OutgoingResult::Http(response) = result else { return false };
     response.headers.iter().any(|(name, value)| name.eq_ignore_ascii_case("connection") && value == "close")
 }
 
-/// What a message takes, roughly: its lines and what it carries.
-fn size(headers: &[(String, String)], body: usize) -> u64 {
-    let lines: usize = headers.iter().map(|(name, value)| name.len() + value.len() + 4).sum();
-    (lines + body) as u64 + 64
+/// The approximate size of an HTTP message in bytes.
+fn message_size(headers: &[(String, String)], body: usize) -> u64 {
+    let header_bytes: usize = headers.iter().map(|(name, value)| name.len() + value.len() + 4).sum();
+    (header_bytes + body) as u64 + 64
 }
 
 fn outcome_of(result: &OutgoingResult) -> Outcome {
@@ -377,7 +369,7 @@ fn outcome_of(result: &OutgoingResult) -> Outcome {
         OutgoingResult::Http(_) => Outcome::Wrong,
         OutgoingResult::Connected | OutgoingResult::Echo { .. } => Outcome::Ok,
         OutgoingResult::Dns(_) => Outcome::NoName,
-        // Nobody who sends requests asks for this.
+        // Load clients never query conntrack.
         OutgoingResult::Conntrack(_) => Outcome::Ok,
         OutgoingResult::Refused => Outcome::Refused,
         OutgoingResult::Reset => Outcome::Reset,

@@ -1,5 +1,4 @@
-//! The connections between components and API servers: requests there, answers and events back, and what a client sees
-//! when nobody answers.
+//! The transport between components and API servers: requests, responses, watch events, timeouts and connection errors.
 
 use podlab_apiserver::{CallId, Caller, Effect as ServerEffect, Inbound, Outcome, Payload, Request, Status, Verb};
 use podlab_client::{Effect, Incoming};
@@ -9,7 +8,7 @@ use podlab_model::metrics;
 use super::actor::{ActorId, Role};
 use super::balancer::CHECK_PERIOD;
 use super::signal::Signal;
-use super::world::{Cluster, Open};
+use super::state::{Cluster, OpenRequest};
 
 /// How long a client waits for an answer that does not come. Source: the kubelet's lease client uses 10 s; client-go's
 /// leader election likewise (`RenewDeadline`).
@@ -17,199 +16,204 @@ const REQUEST_TIMEOUT: SimDuration = SimDuration::from_secs(10);
 /// When HTTP/2 notices that a watch's peer is gone: a ping after 30 s, its answer awaited for 15 s.
 /// Source: `apimachinery/pkg/util/net/http.go`, `readIdleTimeout`, `pingTimeout`.
 const WATCH_TIMEOUT: SimDuration = SimDuration::from_secs(45);
-/// What etcd needs for a read beside what its members have to say to each other. Source: etcd's `op-guide/performance.md`, 0.3 ms
-/// for a serializable read of one client.
-const READING: SimDuration = SimDuration::from_micros(300);
-/// First and longest wait before a component that ended is started again. Source: the kubelet's container back-off.
+/// etcd's read latency, excluding Raft round trips. Source: etcd's `op-guide/performance.md`, 0.3 ms for a serializable read of
+/// one client.
+const READ_LATENCY: SimDuration = SimDuration::from_micros(300);
+/// Initial and maximum restart back-off. Source: the kubelet's container back-off.
 const RESTART_INITIAL: SimDuration = SimDuration::from_secs(10);
 const RESTART_MAX: SimDuration = SimDuration::from_secs(300);
-/// A component that ran so long is taken to be well. Source: the kubelet resets its back-off after 10 minutes.
+/// Uptime after which the back-off resets. Source: the kubelet resets its back-off after 10 minutes.
 const RESTART_RESET: SimDuration = SimDuration::from_secs(600);
 
 impl Cluster {
-    /// Does what a component put on its desk.
-    pub(super) fn carry_out(&mut self, id: ActorId) {
-        for (cause, effect) in self.actors[id.0 as usize].desk.take() {
+    /// Drains and applies an actor's buffered effects.
+    pub(super) fn apply_effects(&mut self, id: ActorId) {
+        for (cause, effect) in self.actors[id.0 as usize].effects.take() {
             match effect {
-                Effect::Request(ticket, request) => self.send_request(id, cause, ticket, *request),
-                Effect::Tell(request) => self.tell(id, cause, *request),
-                Effect::Cancel(ticket) => self.send_cancel(id, ticket),
-                Effect::Timer(span, timer) => self.deliver(id, cause, Incoming::Timer(timer), span),
-                Effect::Exit(last_words) => return self.on_exit(id, cause, &last_words),
+                Effect::Request(call_id, request) => self.send_request(id, cause, call_id, *request),
+                Effect::Tell(request) => self.send_one_way(id, cause, *request),
+                Effect::Cancel(call_id) => self.send_cancel(id, call_id),
+                Effect::Timer(delay, timer) => self.deliver(id, cause, Incoming::Timer(timer), delay),
+                Effect::Exit(message) => return self.on_exit(id, cause, &message),
             }
         }
     }
 
-    /// Something reaches a component after `delay`, unless it has ended by then.
+    /// Delivers a message after `delay`, unless the actor has stopped by then.
     pub(super) fn deliver(&mut self, actor: ActorId, cause: CauseId, incoming: Incoming, delay: SimDuration) {
-        let life = self.actors[actor.0 as usize].life;
-        self.after(delay, Signal::Deliver { actor, life, cause, incoming: Box::new(incoming) });
+        let incarnation = self.actors[actor.0 as usize].incarnation;
+        self.schedule_after(delay, Signal::Deliver { actor, incarnation, cause, incoming: Box::new(incoming) });
     }
 
-    /// Sends a request in an actor's name.
-    pub(super) fn send_for(&mut self, id: ActorId, cause: CauseId, request: Request) -> CallId {
+    /// Sends a request on behalf of an actor.
+    pub(super) fn send_as(&mut self, id: ActorId, cause: CauseId, request: Request) -> CallId {
         let actor = &mut self.actors[id.0 as usize];
-        let mut ctx = actor.surroundings(self.now, cause, &mut self.trace);
-        let ticket = ctx.send(request);
-        self.carry_out(id);
-        ticket
+        let mut ctx = actor.context(self.now, cause, &mut self.trace);
+        let call_id = ctx.send(request);
+        self.apply_effects(id);
+        call_id
     }
 
-    fn send_request(&mut self, id: ActorId, cause: CauseId, ticket: CallId, request: Request) {
+    fn send_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, request: Request) {
         let actor = &self.actors[id.0 as usize];
         let host = actor.identity.host.clone();
         let (name, agent) = (actor.identity.actor.clone(), actor.identity.agent.clone());
         let Some(server) = self.server_for(id) else {
             let status = Status::no_connection(self.unreachable_text(&agent, None));
-            return self.fail(id, cause, ticket, status, self.latency(&host, "") * 2);
+            return self.fail_request(id, cause, call_id, status, self.latency(&host, "") * 2);
         };
-        let there = self.masters[server].name.clone();
-        if !self.reaches(&host, &there) {
+        let server_host = self.control_plane_nodes[server].name.clone();
+        if !self.can_reach(&host, &server_host) {
             let text = format!(
-                "Get \"https://{there}:6443\": context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+                "Get \"https://{server_host}:6443\": context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
             );
-            return self.fail(id, cause, ticket, Status::no_connection(text), REQUEST_TIMEOUT);
+            return self.fail_request(id, cause, call_id, Status::no_connection(text), REQUEST_TIMEOUT);
         }
-        if !self.masters[server].server_runs() {
+        if !self.control_plane_nodes[server].is_server_running() {
             self.actors[id.0 as usize].server = None;
             let status = Status::no_connection(self.unreachable_text(&agent, Some(server)));
-            return self.fail(id, cause, ticket, status, self.latency(&host, &there) * 2);
+            return self.fail_request(id, cause, call_id, status, self.latency(&host, &server_host) * 2);
         }
-        self.open(id, cause, ticket, server, &request);
-        let reading = if matches!(request.verb, Verb::Get | Verb::List) { READING } else { SimDuration::ZERO };
-        let inbound = Inbound { caller: id.caller(), ticket, actor: name, cause, request };
-        self.dispatch(server, inbound, self.latency(&host, &there) + reading);
+        self.track_request(id, cause, call_id, server, &request);
+        let read_latency =
+            if matches!(request.verb, Verb::Get | Verb::List) { READ_LATENCY } else { SimDuration::ZERO };
+        let inbound = Inbound { caller: id.caller(), ticket: call_id, actor: name, cause, request };
+        self.dispatch(server, inbound, self.latency(&host, &server_host) + read_latency);
     }
 
-    /// Sends a request whose answer nobody waits for: what cannot be delivered is lost.
-    fn tell(&mut self, id: ActorId, cause: CauseId, request: Request) {
+    /// Sends a fire-and-forget request, which is lost if it cannot be delivered.
+    fn send_one_way(&mut self, id: ActorId, cause: CauseId, request: Request) {
         let Some(server) = self.server_for(id) else { return };
         let identity = &self.actors[id.0 as usize].identity;
-        let (host, there) = (&identity.host, &self.masters[server].name);
-        if !self.reaches(host, there) {
+        let (host, server_host) = (&identity.host, &self.control_plane_nodes[server].name);
+        if !self.can_reach(host, server_host) {
             return;
         }
-        if !self.masters[server].server_runs() {
+        if !self.control_plane_nodes[server].is_server_running() {
             self.actors[id.0 as usize].server = None;
             return;
         }
-        let delay = self.latency(host, there);
+        let delay = self.latency(host, server_host);
         let inbound =
             Inbound { caller: Caller::NOBODY, ticket: CallId(0), actor: identity.actor.clone(), cause, request };
         self.dispatch(server, inbound, delay);
     }
 
     fn dispatch(&mut self, server: usize, inbound: Inbound, delay: SimDuration) {
-        let life = self.masters[server].server_life;
-        self.after(delay, Signal::Request { server, life, inbound: Box::new(inbound) });
+        let incarnation = self.control_plane_nodes[server].server_incarnation;
+        self.schedule_after(delay, Signal::Request { server, incarnation, inbound: Box::new(inbound) });
     }
 
-    /// Remembers who waits for an answer.
-    fn open(&mut self, id: ActorId, cause: CauseId, ticket: CallId, server: usize, request: &Request) {
-        let is_handed_on = request.subresource.is_stream() || metrics::is_metrics(request.kind);
-        let kept = is_handed_on.then(|| Box::new(request.clone()));
-        let open = Open { server, is_watch: request.verb == Verb::Watch, cause, request: kept };
-        self.open.insert((id, ticket), open);
+    fn track_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, server: usize, request: &Request) {
+        let is_proxied = request.subresource.is_stream() || metrics::is_metrics(request.kind);
+        let stored = is_proxied.then(|| Box::new(request.clone()));
+        let open = OpenRequest { server, is_watch: request.verb == Verb::Watch, cause, request: stored };
+        self.open_requests.insert((id, call_id), open);
     }
 
-    /// The server that a component talks to: the one beside it on a master, else the one the balancer gave it.
+    /// The API server that an actor uses: the local one for the scheduler and controller manager, else the load balancer's
+    /// pick.
     fn server_for(&mut self, id: ActorId) -> Option<usize> {
         let role = self.actors[id.0 as usize].role;
-        if let Role::Scheduler(master) | Role::ControllerManager(master) = role {
-            return Some(master);
+        if let Role::Scheduler(control_plane) | Role::ControllerManager(control_plane) = role {
+            return Some(control_plane);
         }
         let connected = self.actors[id.0 as usize].server;
-        // A connection that stands is kept, whatever the balancer thinks of the server meanwhile.
-        if let Some(server) = connected.filter(|&server| self.masters[server].server_runs()) {
+        // An established connection is kept regardless of health checks.
+        if let Some(server) = connected.filter(|&server| self.control_plane_nodes[server].is_server_running()) {
             return Some(server);
         }
         let picked = self.balancer.pick();
-        let picked = picked.filter(|&server| self.masters[server].server_runs()).or_else(|| self.balancer.pick());
+        let picked = picked
+            .filter(|&server| self.control_plane_nodes[server].is_server_running())
+            .or_else(|| self.balancer.pick());
         self.actors[id.0 as usize].server = picked;
         picked
     }
 
     fn unreachable_text(&self, agent: &str, server: Option<usize>) -> String {
-        // kubectl knows the address of the balancer only; it makes its own sentence of this.
+        // kubectl knows only the load balancer's address, and rewords this error itself.
         let known = server.filter(|_| agent != "kubectl");
-        let host = known.map_or_else(|| "balancer".to_owned(), |server| self.masters[server].name.to_string());
+        let host =
+            known.map_or_else(|| "balancer".to_owned(), |server| self.control_plane_nodes[server].name.to_string());
         format!("dial tcp {host}:6443: connect: connection refused")
     }
 
-    fn fail(&mut self, id: ActorId, cause: CauseId, ticket: CallId, status: Status, delay: SimDuration) {
-        self.deliver(id, cause, Incoming::Response { ticket, outcome: Err(Box::new(status)) }, delay);
+    fn fail_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, status: Status, delay: SimDuration) {
+        self.deliver(id, cause, Incoming::Response { ticket: call_id, outcome: Err(Box::new(status)) }, delay);
     }
 
-    pub(super) fn send_cancel(&mut self, id: ActorId, ticket: CallId) {
-        if let Some(open) = self.open.remove(&(id, ticket)) {
+    pub(super) fn send_cancel(&mut self, id: ActorId, call_id: CallId) {
+        if let Some(open) = self.open_requests.remove(&(id, call_id)) {
             let server = open.server;
-            let delay = self.latency(&self.actors[id.0 as usize].identity.host, &self.masters[server].name);
-            self.after(delay, Signal::Cancel { server, actor: id, ticket });
+            let delay = self.latency(&self.actors[id.0 as usize].identity.host, &self.control_plane_nodes[server].name);
+            self.schedule_after(delay, Signal::Cancel { server, actor: id, call_id });
         }
     }
 
-    pub(super) fn on_cancel(&mut self, server: usize, actor: ActorId, ticket: CallId) {
-        self.masters[server].server.cancel(actor.caller(), ticket);
+    pub(super) fn on_cancel(&mut self, server: usize, actor: ActorId, call_id: CallId) {
+        self.control_plane_nodes[server].server.cancel(actor.caller(), call_id);
     }
 
-    pub(super) fn on_request(&mut self, server: usize, life: u32, inbound: Inbound) {
-        let master = &self.masters[server];
-        if master.server_runs() && master.server_life == life {
+    pub(super) fn on_request(&mut self, server: usize, incarnation: u32, inbound: Inbound) {
+        let control_plane = &self.control_plane_nodes[server];
+        if control_plane.is_server_running() && control_plane.server_incarnation == incarnation {
             self.with_server(server, |server, ctx| server.handle(inbound, ctx));
         }
     }
 
-    /// Carries an answer or an event of a server to its caller.
-    pub(super) fn send_back(&mut self, server: usize, effect: ServerEffect) {
-        let (caller, ticket) = match &effect {
-            ServerEffect::Respond { caller, ticket, .. }
-            | ServerEffect::Watch { caller, ticket, .. }
-            | ServerEffect::WatchClosed { caller, ticket, .. } => (ActorId(caller.0), *ticket),
+    /// Delivers an API server's response or watch event.
+    pub(super) fn send_to_caller(&mut self, server: usize, effect: ServerEffect) {
+        let (caller, call_id) = match &effect {
+            ServerEffect::Respond { caller, call_id, .. }
+            | ServerEffect::Watch { caller, call_id, .. }
+            | ServerEffect::WatchClosed { caller, call_id, .. } => (ActorId(caller.0), *call_id),
             _ => return,
         };
         let host = self.actors[caller.0 as usize].identity.host.clone();
-        let there = self.masters[server].name.clone();
-        // What is sent into a partition is lost; the caller's own timeout was set when the network was cut.
-        if !self.reaches(&there, &host) {
+        let server_host = self.control_plane_nodes[server].name.clone();
+        // Messages across a partition are lost; the caller's timeout was scheduled when the partition began.
+        if !self.can_reach(&server_host, &host) {
             return;
         }
-        let delay = self.latency(&there, &host);
-        let Some(open) = self.open.get(&(caller, ticket)) else { return };
+        let delay = self.latency(&server_host, &host);
+        let Some(open) = self.open_requests.get(&(caller, call_id)) else { return };
         let cause = open.cause;
         match effect {
-            ServerEffect::Respond { outcome, .. } => self.send_outcome(caller, ticket, outcome, cause, delay),
+            ServerEffect::Respond { outcome, .. } => self.send_outcome(caller, call_id, outcome, cause, delay),
             ServerEffect::Watch { events, .. } => {
                 let delay = delay + SimDuration::from_micros(self.spec.delays.watch);
-                self.deliver(caller, CauseId::NONE, Incoming::Watch { ticket, events }, delay);
+                self.deliver(caller, CauseId::NONE, Incoming::Watch { ticket: call_id, events }, delay);
             }
             ServerEffect::WatchClosed { status, .. } => {
-                self.open.remove(&(caller, ticket));
+                self.open_requests.remove(&(caller, call_id));
                 let delay = delay + SimDuration::from_micros(self.spec.delays.watch);
-                self.deliver(caller, CauseId::NONE, Incoming::WatchClosed { ticket, status }, delay);
+                self.deliver(caller, CauseId::NONE, Incoming::WatchClosed { ticket: call_id, status }, delay);
             }
             _ => {}
         }
     }
 
-    fn send_outcome(&mut self, caller: ActorId, ticket: CallId, outcome: Outcome, cause: CauseId, delay: SimDuration) {
+    fn send_outcome(&mut self, caller: ActorId, call_id: CallId, outcome: Outcome, cause: CauseId, delay: SimDuration) {
         if let Ok(response) = &outcome
             && let Payload::Proxy(node) = &response.payload
         {
             let node = node.clone();
-            return self.hand_to_kubelet(caller, ticket, &node, cause, delay);
+            return self.proxy_to_kubelet(caller, call_id, &node, cause, delay);
         }
         if let Ok(response) = &outcome
             && let Payload::Aggregated { namespace, name } = &response.payload
         {
             let service = (namespace.clone(), name.clone());
-            return self.hand_to_service(caller, ticket, service, cause, delay);
+            return self.proxy_to_service(caller, call_id, service, cause, delay);
         }
         // A watch stays open after its first answer.
-        let stays = outcome.is_ok() && self.open.get(&(caller, ticket)).is_some_and(|open| open.is_watch);
-        if !stays {
-            self.open.remove(&(caller, ticket));
+        let stays_open =
+            outcome.is_ok() && self.open_requests.get(&(caller, call_id)).is_some_and(|open| open.is_watch);
+        if !stays_open {
+            self.open_requests.remove(&(caller, call_id));
         }
-        self.deliver(caller, cause, Incoming::Response { ticket, outcome }, delay);
+        self.deliver(caller, cause, Incoming::Response { ticket: call_id, outcome }, delay);
     }
 
     /// Every connection to a server that has stopped is reset.
@@ -222,45 +226,47 @@ impl Cluster {
         }
     }
 
-    /// Connections across a cut hang until the client gives up.
-    pub(super) fn strand_connections(&mut self) {
-        let cut = self.cut_off.clone();
+    /// Connections across a partition hang until the client times out.
+    pub(super) fn time_out_partitioned_connections(&mut self) {
+        let cut = self.partitioned.clone();
         let hosts: Vec<_> = self.actors.iter().map(|actor| actor.identity.host.clone()).collect();
-        let masters: Vec<_> = self.masters.iter().map(|master| master.name.clone()).collect();
-        self.break_connections(REQUEST_TIMEOUT, |id: ActorId, open: &Open| {
-            cut.contains(&hosts[id.0 as usize]) != cut.contains(&masters[open.server])
+        let server_hosts: Vec<_> =
+            self.control_plane_nodes.iter().map(|control_plane| control_plane.name.clone()).collect();
+        self.break_connections(REQUEST_TIMEOUT, |id: ActorId, open: &OpenRequest| {
+            cut.contains(&hosts[id.0 as usize]) != cut.contains(&server_hosts[open.server])
         });
         for index in 0..self.actors.len() {
             let host = self.actors[index].identity.host.clone();
-            let stranded = |server: &usize| !self.reaches(&host, &self.masters[*server].name);
-            if self.actors[index].server.as_ref().is_some_and(stranded) {
+            let is_partitioned = |server: &usize| !self.can_reach(&host, &self.control_plane_nodes[*server].name);
+            if self.actors[index].server.as_ref().is_some_and(is_partitioned) {
                 self.actors[index].server = None;
             }
         }
     }
 
-    fn break_connections(&mut self, delay: SimDuration, is_broken: impl Fn(ActorId, &Open) -> bool) {
+    fn break_connections(&mut self, delay: SimDuration, is_broken: impl Fn(ActorId, &OpenRequest) -> bool) {
         let broken: Vec<_> =
-            self.open.iter().filter(|((id, _), open)| is_broken(*id, open)).map(|(key, _)| *key).collect();
-        for (id, ticket) in broken {
-            let Some(open) = self.open.remove(&(id, ticket)) else { continue };
+            self.open_requests.iter().filter(|((id, _), open)| is_broken(*id, open)).map(|(key, _)| *key).collect();
+        for (id, call_id) in broken {
+            let Some(open) = self.open_requests.remove(&(id, call_id)) else { continue };
             // A watch that hangs is noticed later than a request.
             let delay = if open.is_watch && delay == REQUEST_TIMEOUT { WATCH_TIMEOUT } else { delay };
             if open.is_watch {
-                self.deliver(id, CauseId::NONE, Incoming::WatchClosed { ticket, status: None }, delay);
+                self.deliver(id, CauseId::NONE, Incoming::WatchClosed { ticket: call_id, status: None }, delay);
             } else {
-                let there = &self.masters[open.server].name;
-                let status =
-                    Status::no_connection(format!("Get \"https://{there}:6443\": read: connection reset by peer"));
-                self.fail(id, open.cause, ticket, status, delay);
+                let server_host = &self.control_plane_nodes[open.server].name;
+                let status = Status::no_connection(format!(
+                    "Get \"https://{server_host}:6443\": read: connection reset by peer"
+                ));
+                self.fail_request(id, open.cause, call_id, status, delay);
             }
         }
     }
 
-    /// A process has ended by itself; it is started again after its back-off, as the kubelet does with a static Pod.
-    fn on_exit(&mut self, id: ActorId, cause: CauseId, last_words: &str) {
+    /// Restarts an exited process after a back-off, as the kubelet does with a static Pod.
+    fn on_exit(&mut self, id: ActorId, cause: CauseId, message: &str) {
         let name = self.actors[id.0 as usize].identity.actor.clone();
-        self.record(cause, &name, "exit", "", last_words);
+        self.record(cause, &name, "exit", "", message);
         self.stop_actor(id);
         let now = self.now;
         let actor = &mut self.actors[id.0 as usize];
@@ -269,34 +275,37 @@ impl Cluster {
         }
         let backoff = (RESTART_INITIAL * (1 << actor.crashes.min(5))).min(RESTART_MAX);
         actor.crashes += 1;
-        let life = actor.life;
-        self.after(backoff, Signal::Start { actor: id, life });
+        let incarnation = actor.incarnation;
+        self.schedule_after(backoff, Signal::Start { actor: id, incarnation });
     }
 
-    /// Ends a process: its connections close, nothing that was meant for it arrives any more.
+    /// Stops a process, closes its connections and invalidates the messages in flight to it.
     pub(super) fn stop_actor(&mut self, id: ActorId) {
         let actor = &mut self.actors[id.0 as usize];
         actor.is_up = false;
-        actor.life += 1;
+        actor.incarnation += 1;
         actor.server = None;
-        actor.desk.take();
-        let open: Vec<_> = self.open.range((id, CallId(0))..=(id, CallId(u64::MAX))).map(|(key, _)| *key).collect();
+        actor.effects.take();
+        let open: Vec<_> =
+            self.open_requests.range((id, CallId(0))..=(id, CallId(u64::MAX))).map(|(key, _)| *key).collect();
         for key in open {
-            self.open.remove(&key);
+            self.open_requests.remove(&key);
         }
-        for master in &mut self.masters {
-            master.server.disconnect(id.caller());
+        for control_plane in &mut self.control_plane_nodes {
+            control_plane.server.disconnect(id.caller());
         }
     }
 
     pub(super) fn on_balancer_check(&mut self) {
-        for server in 0..self.masters.len() {
-            let master = &self.masters[server];
-            let name = master.name.clone();
+        for server in 0..self.control_plane_nodes.len() {
+            let control_plane = &self.control_plane_nodes[server];
+            let name = control_plane.name.clone();
             // `/livez` without its etcd quorum check: a store without quorum is no reason to refuse reads from the cache.
-            let is_ready =
-                self.reaches("", &name) && master.server_runs() && master.server.is_ready() && master.etcd_runs();
-            if self.balancer.checked(server, is_ready) {
+            let is_ready = self.can_reach("", &name)
+                && control_plane.is_server_running()
+                && control_plane.server.is_ready()
+                && control_plane.is_etcd_running();
+            if self.balancer.record_check(server, is_ready) {
                 let text = if is_ready {
                     "answers again: gets new connections"
                 } else {
@@ -305,6 +314,6 @@ impl Cluster {
                 self.record(CauseId::NONE, "load balancer", "check", &name, text);
             }
         }
-        self.after(CHECK_PERIOD, Signal::BalancerCheck);
+        self.schedule_after(CHECK_PERIOD, Signal::BalancerCheck);
     }
 }

@@ -1,4 +1,4 @@
-//! Looking at a cluster without touching it: what screens, goals and explanations read.
+//! Read-only accessors for screens, goals and explanations.
 
 use std::sync::Arc;
 
@@ -10,75 +10,82 @@ use podlab_model::core::Event;
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 
 use super::actor::ActorId;
+use super::control_plane_node::ControlPlaneNode;
 use super::fault::ComponentName;
-use super::master::Master;
-use super::worker::Worker;
-use super::world::Cluster;
+use super::node::ClusterNode;
+use super::state::Cluster;
 
-/// How a component of a machine is doing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComponentState {
-    /// Which one.
     pub component: ComponentName,
-    /// On which machine.
     pub node: Arc<str>,
-    /// Whether it runs.
     pub is_up: bool,
-    /// Whether it is the one that acts: the leader of etcd, the holder of the lease.
-    pub leads: bool,
-    /// Since when it runs.
+    /// Whether it is the etcd leader or holds the leader election lease.
+    pub is_leader: bool,
+    /// Start time.
     pub since: SimTime,
 }
 
 impl Cluster {
-    /// The masters.
     #[must_use]
-    pub fn masters(&self) -> &[Master] {
-        &self.masters
+    pub fn control_plane_nodes(&self) -> &[ControlPlaneNode] {
+        &self.control_plane_nodes
+    }
+
+    #[deprecated(note = "renamed to `control_plane_nodes`")]
+    pub fn masters(&self) -> &[ControlPlaneNode] {
+        self.control_plane_nodes()
     }
 
     /// The machines with a kubelet.
     #[must_use]
-    pub fn workers(&self) -> &[Arc<Worker>] {
-        &self.workers
+    pub fn nodes(&self) -> &[Arc<ClusterNode>] {
+        &self.nodes
     }
 
-    /// What kube-proxy and DNS know.
+    #[deprecated(note = "renamed to `nodes`")]
+    pub fn workers(&self) -> &[Arc<ClusterNode>] {
+        self.nodes()
+    }
+
+    /// The state of kube-proxy and DNS.
     #[must_use]
     pub fn network(&self) -> &podlab_network::Network {
         &self.network.1
     }
 
-    /// The machine of that name.
     #[must_use]
-    pub fn worker(&self, name: &str) -> Option<&Worker> {
-        self.worker_by_name.get(name).map(|index| &*self.workers[*index])
+    pub fn node(&self, name: &str) -> Option<&ClusterNode> {
+        self.node_by_name.get(name).map(|index| &*self.nodes[*index])
     }
 
     /// Whether a machine has power.
     #[must_use]
     pub fn is_on(&self, name: &str) -> bool {
-        let master = self.masters.iter().find(|master| &*master.name == name);
-        master.map_or_else(|| self.worker(name).is_some_and(|worker| worker.is_on), |master| master.is_on)
+        let control_plane = self.control_plane_nodes.iter().find(|control_plane| &*control_plane.name == name);
+        control_plane
+            .map_or_else(|| self.node(name).is_some_and(|node| node.is_on), |control_plane| control_plane.is_on)
     }
 
     /// Whether a machine is on the other side of a partition.
     #[must_use]
-    pub fn is_cut_off(&self, name: &str) -> bool {
-        self.cut_off.contains(name)
+    pub fn is_partitioned(&self, name: &str) -> bool {
+        self.partitioned.contains(name)
     }
 
-    /// Whether the load balancer sends new connections to a master.
+    /// Whether the load balancer sends new connections to this control plane node.
     #[must_use]
-    pub fn is_balanced(&self, master: usize) -> bool {
-        self.balancer.is_in(master)
+    pub fn is_in_rotation(&self, control_plane: usize) -> bool {
+        self.balancer.is_healthy(control_plane)
     }
 
-    /// What is committed: the store of the member that has applied most. Screens see through a lost quorum; `kubectl` does
-    /// not.
+    /// The store of the etcd member with the highest revision. Unlike `kubectl`, screens can read it without a quorum.
     #[must_use]
     pub fn store(&self) -> Option<&Store<Stored>> {
-        self.masters.iter().map(|master| master.etcd.store()).max_by_key(|store| store.revision())
+        self.control_plane_nodes
+            .iter()
+            .map(|control_plane| control_plane.etcd.store())
+            .max_by_key(|store| store.revision())
     }
 
     /// All objects of a kind, by namespace and name.
@@ -86,7 +93,7 @@ impl Cluster {
     pub fn objects(&self, kind: Kind) -> Vec<Object> {
         let range = storage_key::range(kind, "");
         let Some(store) = self.store() else { return Vec::new() };
-        store.iter(&range).filter_map(|entry| Stored::of(entry)).collect()
+        store.iter(&range).filter_map(|entry| Stored::read(entry)).collect()
     }
 
     /// All objects of a kind known at compile time.
@@ -95,26 +102,25 @@ impl Cluster {
         self.objects(R::KIND).iter().filter_map(R::of).cloned().collect()
     }
 
-    /// How many objects of a kind known at compile time `count`; makes no list of them.
+    /// Counts the matching objects without collecting them.
     #[must_use]
-    pub fn count<R: Resource>(&self, counts: impl Fn(&R) -> bool) -> usize {
+    pub fn count<R: Resource>(&self, predicate: impl Fn(&R) -> bool) -> usize {
         let range = storage_key::range(R::KIND, "");
         let Some(store) = self.store() else { return 0 };
         let objects = store.iter(&range).filter_map(|entry| Stored::peek(entry)).filter_map(R::of);
-        objects.filter(|object| counts(object)).count()
+        objects.filter(|object| predicate(object)).count()
     }
 
-    /// One object.
     #[must_use]
     pub fn object(&self, key: &ObjectKey) -> Option<Object> {
-        let path = storage_key::of(key.kind, &key.namespace, &key.name);
-        self.store()?.get(&path).and_then(|entry| Stored::of(entry))
+        let path = storage_key::for_object(key.kind, &key.namespace, &key.name);
+        self.store()?.get(&path).and_then(|entry| Stored::read(entry))
     }
 
-    /// What last changed an object; for one that is gone, what is last known of it.
+    /// The cause of an object's last change; for a deleted object, its last trace entry.
     #[must_use]
     pub fn last_cause(&self, key: &ObjectKey) -> Option<CauseId> {
-        let path = storage_key::of(key.kind, &key.namespace, &key.name);
+        let path = storage_key::for_object(key.kind, &key.namespace, &key.name);
         let stored = self.store().and_then(|store| store.get(&path)).map(|entry| entry.value.cause());
         let named = key.path();
         stored.or_else(|| self.trace.iter().rev().find(|(_, cause)| *cause.object == *named).map(|(id, _)| id))
@@ -126,52 +132,53 @@ impl Cluster {
         self.store().map_or(0, |store| store.revision().0)
     }
 
-    /// What `kubectl get events` would show, written after revision `after`: when it was written and the Event, oldest
-    /// first. The revision to go on from comes with it.
+    /// The revision to resume from, and the Events written after revision `after` with their write times, oldest first.
     #[must_use]
     pub fn events_after(&self, after: u64) -> (u64, Vec<(SimTime, Arc<Event>)>) {
         let Some(store) = self.store() else { return (after, Vec::new()) };
         let range = storage_key::range(Kind::Event, "");
-        // What was compacted away before anyone looked is gone, as for every watcher.
+        // Compacted revisions are lost, as for any watcher.
         let changes = store.events(&range, Revision(after + 1).max(store.compacted()));
         let written = changes.into_iter().flatten().filter_map(|change| {
             let entry = change.current.as_ref()?;
-            let event = Event::of(&Stored::of(entry)?).cloned()?;
+            let event = Event::of(&Stored::read(entry)?).cloned()?;
             let at = self.trace.get(entry.value.cause()).map_or(self.now, |cause| cause.at);
             Some((at, event))
         });
         (store.revision().0, written.collect())
     }
 
-    /// What `kubectl logs` would print of a Pod: of its present containers, or of the instances before them.
+    /// The output of `kubectl logs`, with or without `--previous`.
     ///
     /// # Errors
-    /// In the words of the kubelet; when the Pod is on no machine or the machine has no power, in our own.
+    /// The kubelet's error, or podlab's own if the Pod is unscheduled or its node is powered off.
     pub fn logs(&self, pod: &ObjectKey, is_previous: bool) -> Result<String, String> {
         let object = self.object(pod).ok_or_else(|| format!("pods \"{}\" not found", pod.name))?;
         let node = Pod::of(&object).map(|pod| pod.node_name().to_owned()).unwrap_or_default();
-        let Some(worker) = self.worker(&node).filter(|worker| worker.is_on) else {
+        let Some(cluster_node) = self.node(&node).filter(|cluster_node| cluster_node.is_on) else {
             return Err(format!(
                 "the Pod is on no machine that runs ({})",
                 if node.is_empty() { "none" } else { &node }
             ));
         };
         let options = LogOptions { previous: is_previous, ..LogOptions::default() };
-        worker.kubelet.logs(&pod.namespace, &pod.name, &options, &worker.machine, self.now)
+        cluster_node.kubelet.logs(&pod.namespace, &pod.name, &options, &cluster_node.machine, self.now)
     }
 
-    /// What the kubelet's own server answers to a path; `None` where it has nothing.
+    /// Sends a GET to the kubelet's HTTP server; `None` for an unknown path.
     ///
     /// # Errors
-    /// Why it cannot be reached, as Go's dialer says it.
+    /// The connection error, worded like Go's dialer.
     pub fn ask_kubelet_server(&self, node: &str, path: &str) -> Result<Option<(&'static str, String)>, &'static str> {
-        let Some(worker) = self.worker(node).filter(|worker| worker.is_on) else { return Err("i/o timeout") };
-        if !self.actors[worker.actor.0 as usize].is_up {
+        let Some(cluster_node) = self.node(node).filter(|cluster_node| cluster_node.is_on) else {
+            return Err("i/o timeout");
+        };
+        if !self.actors[cluster_node.actor.0 as usize].is_up {
             return Err("connect: connection refused");
         }
-        // Whoever looks changes nothing: the accounts are settled on a copy.
-        let mut machine = worker.machine.clone();
-        Ok(worker.kubelet.http_get(path, &mut machine, self.now))
+        // Reading updates resource accounting, so work on a copy.
+        let mut machine = cluster_node.machine.clone();
+        Ok(cluster_node.kubelet.http_get(path, &mut machine, self.now))
     }
 
     /// The Pods bound to a node.
@@ -184,38 +191,38 @@ impl Cluster {
     #[must_use]
     pub fn components(&self) -> Vec<ComponentState> {
         let mut states = Vec::new();
-        for master in &self.masters {
-            let state = |component, is_up, leads, since| ComponentState {
+        for control_plane in &self.control_plane_nodes {
+            let state = |component, is_up, is_leader, since| ComponentState {
                 component,
-                node: Arc::clone(&master.name),
+                node: Arc::clone(&control_plane.name),
                 is_up,
-                leads,
+                is_leader,
                 since,
             };
             let actor = |id: ActorId| &self.actors[id.0 as usize];
-            let (scheduler, manager) = (actor(master.scheduler.0), actor(master.manager.0));
-            let etcd_leads = master.etcd_runs() && master.etcd.is_leader();
-            states.push(state(ComponentName::Etcd, master.etcd_runs(), etcd_leads, SimTime::ZERO));
-            states.push(state(ComponentName::KubeApiserver, master.server_runs(), false, SimTime::ZERO));
-            let leads = scheduler.is_up && master.scheduler.1.leads();
-            states.push(state(ComponentName::KubeScheduler, scheduler.is_up, leads, scheduler.started_at));
-            let leads = manager.is_up && master.manager.1.leads();
-            states.push(state(ComponentName::KubeControllerManager, manager.is_up, leads, manager.started_at));
+            let (scheduler, manager) = (actor(control_plane.scheduler.0), actor(control_plane.manager.0));
+            let is_etcd_leader = control_plane.is_etcd_running() && control_plane.etcd.is_leader();
+            states.push(state(ComponentName::Etcd, control_plane.is_etcd_running(), is_etcd_leader, SimTime::ZERO));
+            states.push(state(ComponentName::KubeApiserver, control_plane.is_server_running(), false, SimTime::ZERO));
+            let is_leader = scheduler.is_up && control_plane.scheduler.1.leads();
+            states.push(state(ComponentName::KubeScheduler, scheduler.is_up, is_leader, scheduler.started_at));
+            let is_leader = manager.is_up && control_plane.manager.1.leads();
+            states.push(state(ComponentName::KubeControllerManager, manager.is_up, is_leader, manager.started_at));
         }
-        for worker in &self.workers {
-            let actor = &self.actors[worker.actor.0 as usize];
+        for node in &self.nodes {
+            let actor = &self.actors[node.actor.0 as usize];
             states.push(ComponentState {
                 component: ComponentName::Kubelet,
-                node: Arc::clone(&worker.name),
+                node: Arc::clone(&node.name),
                 is_up: actor.is_up,
-                leads: false,
+                is_leader: false,
                 since: actor.started_at,
             });
             states.push(ComponentState {
                 component: ComponentName::KubeProxy,
-                node: Arc::clone(&worker.name),
-                is_up: worker.is_on && self.network.1.proxy_stopped_at(&worker.name).is_none(),
-                leads: false,
+                node: Arc::clone(&node.name),
+                is_up: node.is_on && self.network.1.proxy_stopped_at(&node.name).is_none(),
+                is_leader: false,
                 since: actor.started_at,
             });
         }

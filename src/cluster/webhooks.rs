@@ -1,21 +1,21 @@
-//! Requests that API servers make themselves: to the Pods behind webhooks, over the network of the cluster.
+//! Webhook calls from API servers to Pods, over the cluster network.
 
 use std::sync::Arc;
 
-use podlab_apiserver::{Called, Outcall};
+use podlab_apiserver::{WebhookCall, WebhookCallResult};
 use podlab_etcd::RequestId;
 use podlab_machine::cri::{HttpRequest, OutgoingResult};
 
+use super::state::Cluster;
 use super::traffic::Origin;
-use super::world::Cluster;
 
 impl Cluster {
-    /// A server asks a webhook. It goes straight to the endpoint that the server has picked.
-    pub(super) fn call_webhook(&mut self, server: usize, call: Outcall) {
-        let Outcall { request, number, to, path, body, cause } = call;
+    /// Sends the call directly to the endpoint that the API server has picked.
+    pub(super) fn call_webhook(&mut self, server: usize, call: WebhookCall) {
+        let WebhookCall { request, number, to, path, body, cause } = call;
         let origin = Origin::Webhook(server, request, number);
         let headers = vec![("content-type".to_owned(), "application/json".to_owned())];
-        let sender = self.sender_on(&Arc::clone(&self.masters[server].name));
+        let sender = self.sender_on(&Arc::clone(&self.control_plane_nodes[server].name));
         let request = HttpRequest {
             port: to.port(),
             method: "POST".into(),
@@ -26,20 +26,27 @@ impl Cluster {
             weight: 1,
             tls: None,
         };
-        // What is lost on the way is missed when the patience of the server is over.
-        self.send_out(origin, &sender, to, Some(request), cause);
+        // The API server's own timeout covers a lost request.
+        self.open_connection(origin, &sender, to, Some(request), cause);
     }
 
-    /// What came of it reaches the server.
-    pub(super) fn on_called(&mut self, server: usize, request: RequestId, number: u32, result: &OutgoingResult) {
-        let called = match result {
-            OutgoingResult::Http(response) => Called::Answered { status: response.status, body: response.body.clone() },
-            OutgoingResult::Refused => Called::Refused,
-            OutgoingResult::NoRoute => Called::NoRoute,
-            _ => Called::Reset,
+    pub(super) fn on_webhook_result(
+        &mut self,
+        server: usize,
+        request: RequestId,
+        number: u32,
+        result: &OutgoingResult,
+    ) {
+        let outcome = match result {
+            OutgoingResult::Http(response) => {
+                WebhookCallResult::Responded { status: response.status, body: response.body.clone() }
+            }
+            OutgoingResult::Refused => WebhookCallResult::Refused,
+            OutgoingResult::NoRoute => WebhookCallResult::NoRoute,
+            _ => WebhookCallResult::Reset,
         };
-        if self.masters[server].server_runs() {
-            self.with_server(server, |server, ctx| server.on_called(request, number, called, ctx));
+        if self.control_plane_nodes[server].is_server_running() {
+            self.with_server(server, |server, ctx| server.on_webhook_result(request, number, outcome, ctx));
         }
     }
 }

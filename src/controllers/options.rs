@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use podlab_model::web_token::Key;
+use podlab_model::jwt::Key;
 
 /// The flags that podlab's clusters set.
 #[derive(Clone, Debug, PartialEq, Eq)]

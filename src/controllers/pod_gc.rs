@@ -132,7 +132,7 @@ impl Controller for PodGarbageCollector {
         if pods.is_empty() {
             return Plan::none();
         }
-        if ctx.trace.is_on() {
+        if ctx.trace.is_recording() {
             ctx.record("collect", key.path(), format!("the node is gone: {} Pods go too", pods.len()));
         }
         delete(&pods, Some(("DeletionByPodGC", "PodGC: node no longer exists")), ctx)

@@ -12,7 +12,9 @@ use podlab_model::custom_kind::{is_established, kinds_of};
 pub fn kind_of(api_version: &str, kind: &str, caches: &Caches) -> Option<Kind> {
     let declared = || {
         let definitions = caches.all::<CustomResourceDefinition>().filter(|definition| is_established(definition));
-        definitions.filter_map(|definition| preferred_kind(definition)).find(|one| one.info().is(api_version, kind))
+        definitions
+            .filter_map(|definition| preferred_kind(definition))
+            .find(|one| one.info().matches_gvk(api_version, kind))
     };
     Kind::from_gvk(api_version, kind).or_else(declared)
 }

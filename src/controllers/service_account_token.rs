@@ -11,7 +11,7 @@ use podlab_client::{
     Body, Caches, Call, Controller, Ctx, DeleteOptions, Delta, Enqueue, Outcome, Plan, Reason, Recorder, Verb, Verdict,
 };
 use podlab_model::core::{Secret, ServiceAccount};
-use podlab_model::web_token::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
+use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
 use podlab_model::{ByteString, Kind, Meta, ObjectKey, Resource};
 
 use super::options::Options;

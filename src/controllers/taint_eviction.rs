@@ -200,7 +200,7 @@ fn about(key: &ObjectKey) -> ObjectReference {
 fn evict(pod: &Arc<Pod>, key: &ObjectKey, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
     let text = format!("Marking for deletion Pod {}", key.namespaced_name());
     recorder.event_about(ctx, about(key), EventType::Normal, "TaintManagerEviction", text);
-    if ctx.trace.is_on() {
+    if ctx.trace.is_recording() {
         ctx.record("evict", key.path(), "a taint of its node is not tolerated any longer");
     }
     let mut plan = Plan::none();

@@ -6,7 +6,7 @@ use podlab_client::{Caches, Controller, Ctx, Delta, Enqueue, Plan, Recorder, Sub
 use podlab_model::admissionregistration::{
     ExpressionWarning, NamedRuleWithOperations, TypeChecking, ValidatingAdmissionPolicy, ValidatingAdmissionPolicySpec,
 };
-use podlab_model::cel::types::faults;
+use podlab_model::cel::field_check::undefined_fields;
 use podlab_model::{Kind, ObjectKey};
 
 /// At most this many kinds are checked. Source: `typechecking.go`, `maxTypesToCheck`.
@@ -58,7 +58,7 @@ fn warnings(spec: &ValidatingAdmissionPolicySpec) -> Vec<ExpressionWarning> {
     let mut warnings = Vec::new();
     let mut check = |source: &str, field_ref: String| {
         let errors = kinds.iter().filter_map(|kind| {
-            let found = faults(source, *kind);
+            let found = undefined_fields(source, *kind);
             let (group, version) = (kind.info().group, kind.info().version);
             let named = format!("{group}/{version}, Kind={}", kind.name());
             (!found.is_empty()).then(|| format!("{named}: {}\n", found.join("\n")))

@@ -1,11 +1,11 @@
-//! The agenda: what will happen, ordered by instant and then by the order in which it was written down.
+//! The simulation's event queue: a priority queue ordered by time, then by insertion order.
 
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
 use super::time::SimTime;
 
-/// Future signals of one world.
+/// The pending signals (simulation events) of one world.
 #[derive(Clone, Debug)]
 pub struct Agenda<S> {
     heap: BinaryHeap<Entry<S>>,
@@ -20,13 +20,12 @@ struct Entry<S> {
 }
 
 impl<S> Agenda<S> {
-    /// An empty agenda.
     #[must_use]
     pub fn new() -> Self {
         Self { heap: BinaryHeap::new(), sequence: 0 }
     }
 
-    /// Writes `signal` down for the instant `at`.
+    /// Schedules `signal` for the time `at`.
     pub fn push(&mut self, at: SimTime, signal: S) {
         self.sequence += 1;
         self.heap.push(Entry { at, sequence: self.sequence, signal });
@@ -43,13 +42,11 @@ impl<S> Agenda<S> {
         self.heap.peek().map(|entry| entry.at)
     }
 
-    /// How many signals are waiting.
     #[must_use]
     pub fn len(&self) -> usize {
         self.heap.len()
     }
 
-    /// Whether nothing is waiting.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.heap.is_empty()
@@ -62,7 +59,7 @@ impl<S> Default for Agenda<S> {
     }
 }
 
-/// The heap keeps its greatest entry on top, so the earliest entry counts as the greatest.
+/// Reversed, because `BinaryHeap` is a max-heap.
 impl<S> Ord for Entry<S> {
     fn cmp(&self, other: &Self) -> Ordering {
         (other.at, other.sequence).cmp(&(self.at, self.sequence))

@@ -1,67 +1,69 @@
-//! The history of a run, as compact marks: two runs are the same when every mark is, and the first mark that differs
-//! names where they parted.
+//! A log of a run, for determinism checks: two runs are the same if all entries are equal, and the first difference shows where
+//! they diverged.
 
 use std::fmt;
 
 use super::time::SimTime;
 
-/// What happened, mark by mark, with a digest of each so that a long history stays small.
+/// The events of a run, one line each.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    marks: Vec<Mark>,
+    entries: Vec<HistoryEntry>,
 }
 
-/// One thing that happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
-    /// When.
+pub struct HistoryEntry {
     pub at: SimTime,
-    /// What, as one line.
     pub line: String,
 }
 
-/// Where two histories part.
+/// The first difference between two histories.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// The number of the first mark that differs, from 0.
+    /// Zero-based.
     pub index: usize,
-    /// The mark of the first history, if it is that long.
-    pub first: Option<Mark>,
-    /// The mark of the second.
-    pub second: Option<Mark>,
+    /// `None` if the first history ends before `index`.
+    pub first: Option<HistoryEntry>,
+    /// `None` if the second history ends before `index`.
+    pub second: Option<HistoryEntry>,
 }
 
 impl History {
-    /// An empty history.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Adds what happened at `at`.
     pub fn push(&mut self, at: SimTime, line: impl Into<String>) {
-        self.marks.push(Mark { at, line: line.into() });
+        self.entries.push(HistoryEntry { at, line: line.into() });
     }
 
-    /// All marks, oldest first.
+    /// Oldest first.
     #[must_use]
-    pub fn marks(&self) -> &[Mark] {
-        &self.marks
+    pub fn entries(&self) -> &[HistoryEntry] {
+        &self.entries
     }
 
-    /// The first mark in which the two differ; `None` when they are the same.
+    #[deprecated(note = "renamed to `entries`")]
+    pub fn marks(&self) -> &[HistoryEntry] {
+        self.entries()
+    }
+
+    /// `None` if the histories are equal.
     #[must_use]
     pub fn first_divergence(&self, other: &Self) -> Option<Divergence> {
-        let length = self.marks.len().max(other.marks.len());
-        let index = (0..length).find(|&index| self.marks.get(index) != other.marks.get(index))?;
-        Some(Divergence { index, first: self.marks.get(index).cloned(), second: other.marks.get(index).cloned() })
+        let length = self.entries.len().max(other.entries.len());
+        let index = (0..length).find(|&index| self.entries.get(index) != other.entries.get(index))?;
+        Some(Divergence { index, first: self.entries.get(index).cloned(), second: other.entries.get(index).cloned() })
     }
 }
 
 impl fmt::Display for Divergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let show = |mark: &Option<Mark>| {
-            mark.as_ref().map_or_else(|| "the history ended".to_owned(), |mark| format!("{} {}", mark.at, mark.line))
+        let show = |entry: &Option<HistoryEntry>| {
+            entry
+                .as_ref()
+                .map_or_else(|| "the history ended".to_owned(), |entry| format!("{} {}", entry.at, entry.line))
         };
         write!(
             f,
@@ -85,8 +87,8 @@ mod tests {
             history
         };
         assert_eq!(history(&["a", "b"]).first_divergence(&history(&["a", "b"])), None);
-        let parting = history(&["a", "b"]).first_divergence(&history(&["a", "c"])).map(|d| d.to_string());
-        assert!(parting.is_some_and(|text| text.contains("event 1") && text.contains("first:  +0.000s b")));
+        let divergence = history(&["a", "b"]).first_divergence(&history(&["a", "c"])).map(|d| d.to_string());
+        assert!(divergence.is_some_and(|text| text.contains("event 1") && text.contains("first:  +0.000s b")));
         assert!(history(&["a"]).first_divergence(&history(&["a", "b"])).is_some());
     }
 }

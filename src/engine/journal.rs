@@ -1,5 +1,5 @@
-//! The journal: every input from outside, stamped with the instant at which it took effect. Replay, rewind, fork, share
-//! and hand-in are all the journal.
+//! The input journal: every external input with the time at which it took effect. Replay, rewind, fork, sharing and hand-in are
+//! built on it.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,23 +11,20 @@ pub struct Journal<I> {
     entries: Vec<Entry<I>>,
 }
 
-/// One input and its instant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry<I> {
     /// When it takes effect.
     pub at: SimTime,
-    /// What was put in.
     pub input: I,
 }
 
 impl<I> Journal<I> {
-    /// An empty journal.
     #[must_use]
     pub fn new() -> Self {
         Self { entries: Vec::new() }
     }
 
-    /// Writes an input down. Instants never go backwards: an input stamped earlier than its forerunner takes its instant.
+    /// Appends an input. Times are monotonic: `at` is raised to that of the previous entry if it is earlier.
     pub fn push(&mut self, at: SimTime, input: I) {
         let at = self.entries.last().map_or(at, |last| last.at.max(at));
         self.entries.push(Entry { at, input });
@@ -39,19 +36,17 @@ impl<I> Journal<I> {
         &self.entries
     }
 
-    /// How many inputs there are.
     #[must_use]
     pub fn len(&self) -> usize {
         self.entries.len()
     }
 
-    /// Whether nothing was put in.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Forgets every input after the first `len`, as a rewind does.
+    /// Drops all inputs after the first `len`, for a rewind.
     pub fn truncate(&mut self, len: usize) {
         self.entries.truncate(len);
     }

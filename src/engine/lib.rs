@@ -1,10 +1,10 @@
-//! A discrete-event engine that has never heard of Kubernetes.
+//! A deterministic discrete-event simulation engine, independent of Kubernetes.
 //!
-//! What comes in: signals with the instant at which they are due, inputs from outside, a seed. What goes out: the
-//! signals in order, random numbers, and the record of what caused what.
+//! Input: timestamped signals (simulation events), external inputs and a seed. Output: the signals in order, random numbers and
+//! a causal trace.
 //!
-//! **Invariants.** Nothing here reads a clock, a thread, the environment or a hash order. Two signals due at the same
-//! instant leave in the order in which they were pushed. Every value is `Clone + Send`, so a checkpoint is a clone.
+//! **Invariants.** Nothing here depends on a clock, a thread, the environment or hash order. Signals due at the same instant
+//! are delivered in insertion order. Every value is `Clone + Send`, so a checkpoint is a clone.
 //!
 //! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`], [`vec_map`].
 

@@ -1,5 +1,5 @@
-//! Random numbers that are the same on every machine: one stream per named owner, so that a new draw in one part shifts
-//! nothing elsewhere. Distributions are our own, because those of the `rand` crate may change between its versions.
+//! Portable deterministic random numbers. Each named owner has its own stream, so an extra draw in one component does not
+//! affect others. Distributions are implemented here because those of the `rand` crate may change between versions.
 
 use rand_core::Rng;
 use rand_pcg::Pcg64Mcg;
@@ -9,7 +9,6 @@ use super::time::SimDuration;
 /// The alphabet of generated names: no vowels and no look-alikes. Source: `k8s.io/apimachinery/pkg/util/rand`.
 const NAME_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
-/// Digits of a UUID.
 const HEX: &[u8; 16] = b"0123456789abcdef";
 
 /// The seed of a world, from which every stream is derived.
@@ -31,29 +30,29 @@ impl Seed {
 }
 
 impl Stream {
-    /// A number below `bound`, each as likely as any other; 0 when `bound` is 0.
+    /// Uniform in `0..bound`; 0 if `bound` is 0.
     pub fn below(&mut self, bound: u64) -> u64 {
         // The multiply-shift method; its bias of 2^-64 per unit of `bound` is far below anything observable.
         ((u128::from(self.0.next_u64()) * u128::from(bound)) >> 64) as u64
     }
 
-    /// A span between `low` and `high`, both possible.
+    /// Uniform in `low..=high`.
     pub fn between(&mut self, low: SimDuration, high: SimDuration) -> SimDuration {
         let width = high.as_micros().saturating_sub(low.as_micros());
         low + SimDuration::from_micros(self.below(width + 1))
     }
 
-    /// `span` lengthened by up to `percent` hundredths of itself.
-    pub fn jitter(&mut self, span: SimDuration, percent: u64) -> SimDuration {
-        span + SimDuration::from_micros(self.below(span.as_micros() * percent / 100 + 1))
+    /// `duration` plus up to `percent` percent of it.
+    pub fn jitter(&mut self, duration: SimDuration, percent: u64) -> SimDuration {
+        duration + SimDuration::from_micros(self.below(duration.as_micros() * percent / 100 + 1))
     }
 
-    /// Whether something that happens `parts` times in a million happens now.
+    /// Returns true with the given probability.
     pub fn chance(&mut self, parts_per_million: u32) -> bool {
         self.below(1_000_000) < u64::from(parts_per_million)
     }
 
-    /// Any 64 bits.
+    /// 64 random bits.
     pub fn bits(&mut self) -> u64 {
         self.0.next_u64()
     }
@@ -67,16 +66,16 @@ impl Stream {
     /// A version 4 UUID.
     pub fn uuid(&mut self) -> String {
         let (high, low) = (self.bits(), self.bits());
-        // Every object has one, so the digits are written by hand.
+        // Formatted by hand for speed, since every object has a UID.
         let high = high & !0xf000 | 0x4000;
         let low = low & (u64::MAX >> 2) | 1 << 63;
         let mut text = String::with_capacity(36);
-        for place in 0..32 {
-            if matches!(place, 8 | 12 | 16 | 20) {
+        for digit in 0..32 {
+            if matches!(digit, 8 | 12 | 16 | 20) {
                 text.push('-');
             }
-            let half = if place < 16 { high } else { low };
-            text.push(HEX[(half >> (60 - place % 16 * 4) & 0xf) as usize] as char);
+            let half = if digit < 16 { high } else { low };
+            text.push(HEX[(half >> (60 - digit % 16 * 4) & 0xf) as usize] as char);
         }
         text
     }

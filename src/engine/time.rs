@@ -1,104 +1,92 @@
-//! Simulated time: whole microseconds since the cluster was born, never a float.
+//! Simulated time, in integer microseconds since the start of the simulation.
 
 use std::fmt;
 use std::ops::{Add, AddAssign, Div, Mul, Sub};
 
 use serde::{Deserialize, Serialize};
 
-/// An instant: microseconds since the cluster was born.
+/// An instant, in microseconds since the start of the simulation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SimTime(u64);
 
-/// A span of simulated time in microseconds.
+/// A duration of simulated time, in microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct SimDuration(u64);
 
 impl SimTime {
-    /// The birth of the cluster.
     pub const ZERO: Self = Self(0);
     /// Later than anything that happens.
     pub const MAX: Self = Self(u64::MAX);
 
-    /// The instant `micros` microseconds after birth.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
-    /// The instant `secs` seconds after birth.
     #[must_use]
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000_000))
     }
 
-    /// Microseconds since birth.
     #[must_use]
     pub const fn as_micros(self) -> u64 {
         self.0
     }
 
-    /// Whole seconds since birth.
     #[must_use]
     pub const fn as_secs(self) -> u64 {
         self.0 / 1_000_000
     }
 
-    /// How long ago `earlier` was; zero when it lies ahead.
+    /// The time elapsed since `earlier`; zero if it is in the future.
     #[must_use]
     pub const fn since(self, earlier: Self) -> SimDuration {
         SimDuration(self.0.saturating_sub(earlier.0))
     }
 
-    /// This instant pulled back by `span`, not before birth.
     #[must_use]
-    pub const fn saturating_sub(self, span: SimDuration) -> Self {
-        Self(self.0.saturating_sub(span.0))
+    pub const fn saturating_sub(self, duration: SimDuration) -> Self {
+        Self(self.0.saturating_sub(duration.0))
     }
 }
 
 impl SimDuration {
-    /// No time at all.
     pub const ZERO: Self = Self(0);
 
-    /// A span of `micros` microseconds.
     #[must_use]
     pub const fn from_micros(micros: u64) -> Self {
         Self(micros)
     }
 
-    /// A span of `millis` milliseconds.
     #[must_use]
     pub const fn from_millis(millis: u64) -> Self {
         Self(millis.saturating_mul(1_000))
     }
 
-    /// A span of `secs` seconds; manifests may ask for more than there is, and get the longest.
+    /// Saturates, because manifests may specify arbitrarily large values.
     #[must_use]
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000_000))
     }
 
-    /// Length in microseconds.
     #[must_use]
     pub const fn as_micros(self) -> u64 {
         self.0
     }
 
-    /// Whole milliseconds.
     #[must_use]
     pub const fn as_millis(self) -> u64 {
         self.0 / 1_000
     }
 
-    /// Whole seconds.
     #[must_use]
     pub const fn as_secs(self) -> u64 {
         self.0 / 1_000_000
     }
 
-    /// The span that Go writes this way: `30s`, `1m30s`, `1.5h`, `500ms`; `None` for anything else.
+    /// Parses a Go duration: `30s`, `1m30s`, `1.5h`, `500ms`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         if text == "0" {
@@ -111,13 +99,12 @@ impl SimDuration {
             let (number, tail) = rest.split_at(digits);
             let end = tail.find(|c: char| c.is_ascii_digit() || c == '.').unwrap_or(tail.len());
             let (unit, tail) = tail.split_at(end);
-            total = total.checked_add(micros_of(number, unit)?)?;
+            total = total.checked_add(parse_component(number, unit)?)?;
             rest = tail;
         }
         (!text.is_empty()).then_some(Self(total))
     }
 
-    /// The shorter part of the two that remains after taking `other` away.
     #[must_use]
     pub const fn saturating_sub(self, other: Self) -> Self {
         Self(self.0.saturating_sub(other.0))
@@ -126,14 +113,14 @@ impl SimDuration {
 
 impl Add<SimDuration> for SimTime {
     type Output = Self;
-    fn add(self, span: SimDuration) -> Self {
-        Self(self.0.saturating_add(span.0))
+    fn add(self, duration: SimDuration) -> Self {
+        Self(self.0.saturating_add(duration.0))
     }
 }
 
 impl AddAssign<SimDuration> for SimTime {
-    fn add_assign(&mut self, span: SimDuration) {
-        *self = *self + span;
+    fn add_assign(&mut self, duration: SimDuration) {
+        *self = *self + duration;
     }
 }
 
@@ -171,7 +158,7 @@ impl Div<u64> for SimDuration {
     }
 }
 
-/// `+12.345s`: seconds and milliseconds since birth.
+/// `+12.345s`: the time since the start of the simulation.
 impl fmt::Display for SimTime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(&format!("+{}.{:03}s", self.0 / 1_000_000, self.0 / 1_000 % 1_000))
@@ -202,8 +189,8 @@ fn go_duration(micros: u64) -> String {
     }
 }
 
-/// `1.5`, `h` in microseconds; digits beyond the microsecond are dropped.
-fn micros_of(number: &str, unit: &str) -> Option<u64> {
+/// Converts a number and unit (`1.5`, `h`) to microseconds, truncating any finer digits.
+fn parse_component(number: &str, unit: &str) -> Option<u64> {
     let unit: u64 = match unit {
         "us" | "µs" => 1,
         "ms" => 1_000,
@@ -239,18 +226,18 @@ mod tests {
 
     #[test]
     fn durations_print_as_go_prints_them() {
-        let shown = |micros| SimDuration::from_micros(micros).to_string();
-        assert_eq!(shown(0), "0s");
-        assert_eq!(shown(1_500), "1.5ms");
-        assert_eq!(shown(1_500_000), "1.5s");
-        assert_eq!(shown(90_000_000), "1m30s");
-        assert_eq!(shown(3_600_000_000), "1h0m0s");
+        let formatted = |micros| SimDuration::from_micros(micros).to_string();
+        assert_eq!(formatted(0), "0s");
+        assert_eq!(formatted(1_500), "1.5ms");
+        assert_eq!(formatted(1_500_000), "1.5s");
+        assert_eq!(formatted(90_000_000), "1m30s");
+        assert_eq!(formatted(3_600_000_000), "1h0m0s");
         assert_eq!(SimTime::from_micros(12_345_678).to_string(), "+12.345s");
     }
 
     /// A Pod may ask for `terminationGracePeriodSeconds: 9223372036854775807`.
     #[test]
-    fn more_seconds_than_there_are_are_the_longest_span() {
+    fn huge_durations_saturate() {
         let longest = SimDuration::from_secs(u64::MAX);
         assert_eq!(longest, SimDuration::from_millis(u64::MAX));
         assert_eq!(SimTime::from_secs(5) + longest, SimTime::MAX);

@@ -1,47 +1,45 @@
-//! Causes: a plain record for everything that happened because of something else. `why` is a walk up its parents.
+//! The causal trace: each recorded action points to the one that caused it. The `why` command follows these parent links.
 
 use std::sync::Arc;
 
 use super::time::SimTime;
 
 /// Records per chunk; whole chunks are shared between a world and its checkpoints.
-const CHUNK: usize = 1024;
+const CHUNK_LEN: usize = 1024;
 
-/// The number of a cause; [`CauseId::NONE`] stands for the passing of time.
+/// Identifies a [`Cause`] in the trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CauseId(u32);
 
 impl CauseId {
-    /// No cause but the passing of time.
+    /// No cause other than the passage of time.
     pub const NONE: Self = Self(0);
 
-    /// Whether there is a record behind this number.
+    /// Whether this is not [`CauseId::NONE`].
     #[must_use]
     pub fn is_some(self) -> bool {
         self.0 != 0
     }
 
-    /// The number itself, as shown to people.
+    /// The number shown to users.
     #[must_use]
     pub fn number(self) -> u32 {
         self.0
     }
 }
 
-/// One thing that happened, and what made it happen.
+/// One recorded action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// What led to it.
     pub parent: CauseId,
-    /// When it happened.
     pub at: SimTime,
-    /// Who did it: `kube-scheduler`, `kubelet node-1`, `kubectl`, `fault`.
+    /// `kube-scheduler`, `kubelet node-1`, `kubectl`, `fault`.
     pub actor: Arc<str>,
-    /// What was done: `create`, `bind`, `signal`, `exit`.
+    /// `create`, `bind`, `signal`, `exit`.
     pub verb: &'static str,
-    /// To what: `pods/default/web-1`; empty when there is no object.
+    /// `pods/default/web-1`; empty if there is no object.
     pub object: Arc<str>,
-    /// The rest of the sentence; may be empty.
+    /// Free-form detail; may be empty.
     pub text: Arc<str>,
 }
 
@@ -52,38 +50,36 @@ pub struct Trace {
     recording: Recording,
 }
 
-/// Whether causes are kept.
+/// Whether the trace stores causes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Recording {
-    /// Every cause is kept.
     #[default]
     On,
-    /// None is, for worlds of hundreds of thousands of Pods.
+    /// For worlds with hundreds of thousands of Pods.
     Off,
 }
 
 impl Trace {
-    /// An empty trace.
     #[must_use]
     pub fn new(recording: Recording) -> Self {
         Self { chunks: Vec::new(), recording }
     }
 
-    /// Whether causes are being kept; ask before building a costly text.
+    /// Check this before building an expensive description.
     #[must_use]
-    pub fn is_on(&self) -> bool {
+    pub fn is_recording(&self) -> bool {
         self.recording == Recording::On
     }
 
-    /// Writes a cause down and returns its number; when recording is off, the parent's.
+    /// Stores a cause and returns its ID; returns the parent's ID if recording is off.
     pub fn record(&mut self, cause: Cause) -> CauseId {
         if self.recording == Recording::Off {
             return cause.parent;
         }
         match self.chunks.last_mut() {
-            Some(chunk) if chunk.len() < CHUNK => Arc::make_mut(chunk).push(cause),
+            Some(chunk) if chunk.len() < CHUNK_LEN => Arc::make_mut(chunk).push(cause),
             _ => {
-                let mut chunk = Vec::with_capacity(CHUNK);
+                let mut chunk = Vec::with_capacity(CHUNK_LEN);
                 chunk.push(cause);
                 self.chunks.push(Arc::new(chunk));
             }
@@ -91,26 +87,23 @@ impl Trace {
         CauseId(u32::try_from(self.len()).unwrap_or(u32::MAX))
     }
 
-    /// The record behind `id`.
     #[must_use]
     pub fn get(&self, id: CauseId) -> Option<&Cause> {
         let index = (id.0 as usize).checked_sub(1)?;
-        self.chunks.get(index / CHUNK)?.get(index % CHUNK)
+        self.chunks.get(index / CHUNK_LEN)?.get(index % CHUNK_LEN)
     }
 
-    /// How many causes have been written down.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK + last.len())
+        self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * CHUNK_LEN + last.len())
     }
 
-    /// Whether nothing has been written down.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.chunks.is_empty()
     }
 
-    /// All causes with their numbers, oldest first.
+    /// Oldest first.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (CauseId, &Cause)> {
         (0..self.len()).filter_map(|index| {
             let id = CauseId(u32::try_from(index).unwrap_or(u32::MAX) + 1);
@@ -118,14 +111,14 @@ impl Trace {
         })
     }
 
-    /// The chain from `id` up to what began it, nearest first.
+    /// The chain from `id` up to its root cause.
     pub fn chain(&self, id: CauseId) -> impl Iterator<Item = (CauseId, &Cause)> {
         let mut next = id;
         std::iter::from_fn(move || {
             let cause = self.get(next)?;
-            let here = next;
+            let current = next;
             next = cause.parent;
-            Some((here, cause))
+            Some((current, cause))
         })
     }
 }

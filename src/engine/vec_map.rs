@@ -1,9 +1,9 @@
-//! A map for few entries: a sorted vector. One entry takes the room of one, where a B-tree takes that of eleven; a cluster has
-//! hundreds of thousands of maps with one to four.
+//! A small map backed by a sorted vector. A `BTreeMap` allocates space for eleven entries at once, and a cluster has hundreds
+//! of thousands of maps with one to four.
 
 use std::borrow::Borrow;
 
-/// A map in the order of its keys, with the calls of `BTreeMap`.
+/// A map ordered by key, with the API of `BTreeMap`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VecMap<K, V>(Vec<(K, V)>);
 
@@ -14,72 +14,59 @@ impl<K, V> Default for VecMap<K, V> {
 }
 
 impl<K, V> VecMap<K, V> {
-    /// Nothing.
     #[must_use]
     pub const fn new() -> Self {
         Self(Vec::new())
     }
 
-    /// How many entries there are.
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The entries in order.
     pub fn iter(&self) -> Iter<'_, K, V> {
         self.0.iter().map(pair)
     }
 
-    /// The entries in order, to be changed.
     pub fn iter_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> + ExactSizeIterator {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
 
-    /// The keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator {
         self.0.iter().map(|(key, _)| key)
     }
 
-    /// The values in the order of their keys.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator {
         self.0.iter().map(|(_, value)| value)
     }
 
-    /// The values in the order of their keys, to be changed.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    /// The values in the order of their keys, for good.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> + ExactSizeIterator {
         self.0.into_iter().map(|(_, value)| value)
     }
 
-    /// The entry with the least key.
     #[must_use]
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
         self.0.first().map(pair)
     }
 
-    /// The entry with the greatest key.
     #[must_use]
     pub fn last_key_value(&self) -> Option<(&K, &V)> {
         self.0.last().map(pair)
     }
 
-    /// Leaves only what `keep` says.
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
         self.0.retain_mut(|(key, value)| keep(key, value));
     }
 
-    /// Leaves nothing.
     pub fn clear(&mut self) {
         self.0.clear();
     }
@@ -93,7 +80,6 @@ impl<K: Ord, V> VecMap<K, V> {
         self.0.binary_search_by(|(other, _)| other.borrow().cmp(key))
     }
 
-    /// The value of a key.
     #[must_use]
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
@@ -102,7 +88,6 @@ impl<K: Ord, V> VecMap<K, V> {
         self.find(key).ok().map(|at| &self.0[at].1)
     }
 
-    /// The value of a key, to be changed.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -110,7 +95,6 @@ impl<K: Ord, V> VecMap<K, V> {
         self.find(key).ok().map(|at| &mut self.0[at].1)
     }
 
-    /// Whether there is such a key.
     #[must_use]
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
@@ -119,29 +103,27 @@ impl<K: Ord, V> VecMap<K, V> {
         self.find(key).is_ok()
     }
 
-    /// Sets a value and returns what stood there.
+    /// Returns the previous value, if any.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.find(&key) {
             Ok(at) => Some(std::mem::replace(&mut self.0[at].1, value)),
             Err(at) => {
-                self.make_room();
+                self.grow_if_full();
                 self.0.insert(at, (key, value));
                 None
             }
         }
     }
 
-    /// The value of a key; `make` makes one where there is none.
     pub fn get_or_insert_with(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
         let at = self.find(&key).unwrap_or_else(|at| {
-            self.make_room();
+            self.grow_if_full();
             self.0.insert(at, (key, make()));
             at
         });
         &mut self.0[at].1
     }
 
-    /// Takes an entry out.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -149,8 +131,8 @@ impl<K: Ord, V> VecMap<K, V> {
         self.find(key).ok().map(|at| self.0.remove(at).1)
     }
 
-    /// Room for one entry at first, then half as much again.
-    fn make_room(&mut self) {
+    /// Capacity starts at one entry and grows by about half.
+    fn grow_if_full(&mut self) {
         if self.0.len() == self.0.capacity() {
             self.0.reserve_exact(self.0.len() / 2 + 1);
         }

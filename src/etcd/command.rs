@@ -1,73 +1,57 @@
-//! What the members agree on: commands in the log, and how the store obeys them.
+//! The commands in the Raft log, and how the store applies them.
 
 use super::error::EtcdError;
-use super::raft::{Machine, ProposalId};
+use super::raft::{ProposalId, StateMachine};
 use super::store::{Alarm, Event, KeyRange, LeaseId, Op, Revision, Store, Txn, TxnResponse, Value};
 use podlab_engine::SimDuration;
 
-/// One command in the log.
 #[derive(Clone, Debug)]
 pub struct Command<V> {
-    /// Who asked for it.
     pub proposal: ProposalId,
-    /// What is to be done.
     pub action: Action<V>,
 }
 
-/// What is to be done.
 #[derive(Clone, Debug)]
 pub enum Action<V> {
-    /// A transaction.
     Txn(Txn<V>),
-    /// Forget what happened before a revision.
+    /// Discard the history before a revision.
     Compact(Revision),
-    /// Add a lease that lives for so long.
+    /// Grant a lease with a TTL.
     Grant(LeaseId, SimDuration),
-    /// End a lease and what hangs on it.
+    /// Revoke a lease and delete its keys.
     Revoke(LeaseId),
-    /// Raise an alarm for the whole group.
-    Raise(Alarm),
-    /// Disarm all alarms.
-    Disarm,
+    RaiseAlarm(Alarm),
+    DisarmAlarms,
 }
 
-/// What came of a command.
+/// The result of applying a command, with the watch events that it caused.
 #[derive(Clone, Debug)]
 pub struct Outcome<V> {
-    /// Who asked for it.
     pub proposal: ProposalId,
-    /// What it answers.
-    pub result: Result<Obeyed<V>, EtcdError>,
-    /// What it changed.
+    pub result: Result<ApplyResponse<V>, EtcdError>,
     pub events: Vec<Event<V>>,
 }
 
-/// What was done.
+/// The response to a successful [`Action`].
 #[derive(Clone, Debug)]
-pub enum Obeyed<V> {
-    /// A transaction, and whether it might have put something.
+pub enum ApplyResponse<V> {
     Txn(TxnResponse<V>, Puts),
-    /// A compaction.
     Compacted(Revision),
-    /// A new lease.
     Granted(LeaseId, SimDuration),
-    /// A lease ended.
     Revoked(LeaseId),
-    /// Alarms went on or off.
+    /// Alarms were raised or disarmed.
     Alarms,
 }
 
-/// Whether a transaction has a branch that stores something, and so counts against the quota.
+/// Whether either branch of a transaction has a put, which counts against the quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Puts {
-    /// It has.
     Some,
-    /// It has none.
     None,
 }
 
 impl<V> Command<V> {
-    /// The command in a few words, for a picture of the log: `put /registry/pods/default/web`.
+    /// A short description for displaying the log: `put /registry/pods/default/web`.
     #[must_use]
     pub fn summary(&self) -> String {
         match &self.action {
@@ -75,8 +59,8 @@ impl<V> Command<V> {
             Action::Compact(revision) => format!("compact {revision}"),
             Action::Grant(id, ttl) => format!("lease grant {id} for {ttl}"),
             Action::Revoke(id) => format!("lease revoke {id}"),
-            Action::Raise(alarm) => format!("alarm raise {alarm}"),
-            Action::Disarm => "alarm disarm".to_owned(),
+            Action::RaiseAlarm(alarm) => format!("alarm raise {alarm}"),
+            Action::DisarmAlarms => "alarm disarm".to_owned(),
         }
     }
 }
@@ -93,7 +77,7 @@ fn op_summary<V>(op: &Op<V>) -> String {
     }
 }
 
-impl<V: Value> Machine for Store<V> {
+impl<V: Value> StateMachine for Store<V> {
     type Command = Command<V>;
     type Outcome = Outcome<V>;
 
@@ -101,19 +85,19 @@ impl<V: Value> Machine for Store<V> {
         let mut events = Vec::new();
         let result = match &command.action {
             Action::Txn(txn) => {
-                let puts = if txn.puts() { Puts::Some } else { Puts::None };
-                self.txn(txn, &mut events).map(|response| Obeyed::Txn(response, puts))
+                let puts = if txn.has_put() { Puts::Some } else { Puts::None };
+                self.txn(txn, &mut events).map(|response| ApplyResponse::Txn(response, puts))
             }
-            Action::Compact(revision) => self.compact(*revision).map(|()| Obeyed::Compacted(*revision)),
-            Action::Grant(id, ttl) => self.grant(*id, *ttl).map(|()| Obeyed::Granted(*id, *ttl)),
-            Action::Revoke(id) => self.revoke(*id, &mut events).map(|()| Obeyed::Revoked(*id)),
-            Action::Raise(alarm) => {
-                self.raise(*alarm);
-                Ok(Obeyed::Alarms)
+            Action::Compact(revision) => self.compact(*revision).map(|()| ApplyResponse::Compacted(*revision)),
+            Action::Grant(id, ttl) => self.grant(*id, *ttl).map(|()| ApplyResponse::Granted(*id, *ttl)),
+            Action::Revoke(id) => self.revoke(*id, &mut events).map(|()| ApplyResponse::Revoked(*id)),
+            Action::RaiseAlarm(alarm) => {
+                self.raise_alarm(*alarm);
+                Ok(ApplyResponse::Alarms)
             }
-            Action::Disarm => {
-                self.disarm();
-                Ok(Obeyed::Alarms)
+            Action::DisarmAlarms => {
+                self.disarm_alarms();
+                Ok(ApplyResponse::Alarms)
             }
         };
         Outcome { proposal: command.proposal, result, events }

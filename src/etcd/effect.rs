@@ -1,5 +1,5 @@
-//! What a member asks of the world outside, and what it tells it. The cluster carries `Send` to the other member (or
-//! loses it) and hands everything else to the API server that is connected to this member.
+//! The outputs of a member. The cluster delivers `Send` to the peer (or drops it) and passes everything else to the API server
+//! connected to this member.
 
 use std::sync::Arc;
 
@@ -10,66 +10,34 @@ use super::raft::{Role, Term};
 use super::store::{Alarm, Event, LeaseId, Revision, TxnResponse, Value};
 use podlab_engine::SimDuration;
 
-/// The number that a client gives a request, to know the answer by. A client never uses one twice.
+/// Chosen by the client to match responses to requests. Never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId(pub u64);
 
-/// What a member asks for or tells, in the order in which it happened. By the time that one is handled the store may
-/// already hold what later ones of the same call tell of.
+/// An output of a member, in order of occurrence. When one is handled, the store may already reflect later effects of the same
+/// call.
 #[derive(Clone, Debug)]
 pub enum Effect<V: Value> {
-    /// Carry `message` to the member `to`. It may be lost, late, doubled or overtaken; between two members of a healthy
-    /// network it had better keep its place, as on a TCP connection.
-    Send {
-        /// The receiver.
-        to: MemberId,
-        /// What it is told.
-        message: Message<V>,
-    },
-    /// A transaction was committed and applied here, or failed. A timeout does not say that it never will be applied.
-    Done {
-        /// Which one.
-        request: RequestId,
-        /// What came of it.
-        result: Result<TxnResponse<V>, EtcdError>,
-    },
-    /// The store of this member holds everything that was committed anywhere before the read was asked for: read it now.
+    /// Deliver `message` to a peer. It may be lost, delayed, duplicated or reordered, but a healthy network should preserve
+    /// order, as TCP does.
+    Send { to: MemberId, message: Message<V> },
+    /// A transaction was applied on this member, or failed. One that timed out may still be applied later.
+    TxnDone { request: RequestId, result: Result<TxnResponse<V>, EtcdError> },
+    /// A linearizable read may proceed: the store holds everything committed before the read was requested.
     ReadReady {
-        /// Which read.
         request: RequestId,
         /// The revision of the store.
         result: Result<Revision, EtcdError>,
     },
-    /// A request other than a transaction was answered.
-    Answered {
-        /// Which one.
-        request: RequestId,
-        /// The answer.
-        result: Result<Answer, EtcdError>,
-    },
-    /// The store of this member went on to `revision`; watches are fed with this. Comes before the `Done` of the
-    /// transaction that caused it.
-    Applied {
-        /// The revision that the changes made.
-        revision: Revision,
-        /// What changed.
-        events: Arc<[Event<V>]>,
-    },
-    /// The store was replaced by a snapshot of the leader, because this member lagged behind too far: whoever feeds
-    /// on `Applied` finds what it missed with `store().events(..)`, or has to list again.
-    SnapshotInstalled {
-        /// The revision that the store now has.
-        revision: Revision,
-    },
-    /// This member plays another part, follows another leader, or is in another term.
-    RoleChanged {
-        /// What it now is.
-        role: Role,
-        /// The present term.
-        term: Term,
-        /// The leader that it knows of.
-        leader: Option<MemberId>,
-    },
+    /// A lease, compaction, alarm or membership request completed.
+    AdminDone { request: RequestId, result: Result<AdminResponse, EtcdError> },
+    /// The store advanced to `revision`; this feeds watches. Precedes the `TxnDone` of the transaction.
+    Applied { revision: Revision, events: Arc<[Event<V>]> },
+    /// This member lagged too far and its store was replaced by the leader's snapshot. Consumers of `Applied` catch up with
+    /// `store().events(..)`, or relist.
+    SnapshotInstalled { revision: Revision },
+    /// The role, term or leader changed.
+    RoleChanged { role: Role, term: Term, leader: Option<MemberId> },
     /// For three election timeouts there was no leader: watches that require one end, with
     /// [`EtcdError::NoLeader`].
     WatchesCancelled,
@@ -77,22 +45,19 @@ pub enum Effect<V: Value> {
     Removed,
 }
 
-/// The answer to a request that is not a transaction.
+/// The response to a lease, compaction, alarm or membership request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
-    /// History up to the revision was forgotten.
+pub enum AdminResponse {
+    /// History was compacted up to the revision.
     Compacted(Revision),
-    /// The lease was granted or renewed, and lives for so long.
+    /// The lease was granted or renewed with this TTL.
     Lease(LeaseId, SimDuration),
-    /// The lease was revoked.
     Revoked(LeaseId),
-    /// The alarms that are now on.
+    /// The active alarms.
     Alarms(Vec<Alarm>),
-    /// The members that now vote, and the learners.
+    /// The membership after a change.
     Members {
-        /// Who votes.
         voters: Vec<MemberId>,
-        /// Who only learns.
         learners: Vec<MemberId>,
     },
 }

@@ -1,21 +1,18 @@
-//! What etcd answers when it cannot: the exact texts of `etcd/api/v3rpc/rpctypes/error.go`, which the API server passes
-//! on unchanged.
+//! etcd's errors, with the exact messages of `etcd/api/v3rpc/rpctypes/error.go`, which the API server passes on unchanged.
 
 use thiserror::Error;
 
-/// An error of etcd, with the text that a client sees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum EtcdError {
-    /// The group knows no leader; only calls that require one are told so at once.
+    /// Only calls that require a leader fail fast with this.
     #[error("etcdserver: no leader")]
     NoLeader,
-    /// Only the leader could have done this.
     #[error("etcdserver: not leader")]
     NotLeader,
     /// A new leader appeared while a linearizable read was waiting; the client may try again.
     #[error("etcdserver: leader changed")]
     LeaderChanged,
-    /// Seven seconds passed without an answer.
+    /// No response within the request timeout (7 s by default).
     #[error("etcdserver: request timed out")]
     Timeout,
     /// The request was sent shortly before the present leader was elected.
@@ -33,10 +30,8 @@ pub enum EtcdError {
     /// The database has reached its quota: only reads and deletes are accepted until the alarm is disarmed.
     #[error("etcdserver: mvcc: database space exceeded")]
     NoSpace,
-    /// The revision asked for was compacted away.
     #[error("etcdserver: mvcc: required revision has been compacted")]
     Compacted,
-    /// The revision asked for does not exist yet.
     #[error("etcdserver: mvcc: required revision is a future revision")]
     FutureRevision,
     /// One transaction writes one key twice.
@@ -45,19 +40,15 @@ pub enum EtcdError {
     /// There is no such lease, or it has expired.
     #[error("etcdserver: requested lease not found")]
     LeaseNotFound,
-    /// A lease with this number exists already.
     #[error("etcdserver: lease already exists")]
     LeaseExists,
-    /// There is no such member.
     #[error("etcdserver: member not found")]
     MemberNotFound,
-    /// The member to be added is one already.
     #[error("etcdserver: member ID already exist")]
     MemberExists,
-    /// The member to be promoted votes already.
     #[error("etcdserver: can only promote a learner member")]
     MemberNotLearner,
-    /// The learner lags behind too far to be given a vote.
+    /// The learner lags too far behind to be promoted.
     #[error("etcdserver: can only promote a learner member which is in sync with leader")]
     LearnerNotReady,
     /// One learner at a time.
@@ -75,7 +66,7 @@ pub enum EtcdError {
 }
 
 impl EtcdError {
-    /// Whether the etcd client tries a read again by itself: gRPC code `Unavailable`.
+    /// Whether the gRPC code is `Unavailable`, on which the etcd client retries reads.
     #[must_use]
     pub fn is_unavailable(self) -> bool {
         matches!(

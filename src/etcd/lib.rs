@@ -1,16 +1,15 @@
-//! etcd: the only memory of a Kubernetes cluster.
+//! A simulated etcd: Raft, an MVCC store and leases.
 //!
-//! What comes in: transactions, linearizable reads, leases, maintenance, messages of other members, the passing of time.
-//! What goes out: [`Effect`]s. Three members are three values; nothing here knows how messages travel. Whoever runs a
-//! [`Member`] calls it with the present time, carries its [`Effect::Send`]s, and calls [`Member::wake`] at
-//! [`Member::next_wake`], which may have changed after every call.
+//! Inputs are transactions, linearizable reads, lease and maintenance requests, peer messages and time. Outputs are
+//! [`Effect`]s; the crate has no transport. The caller passes the current time to a [`Member`], delivers its [`Effect::Send`]s,
+//! and calls [`Member::wake`] at [`Member::next_wake`], which may change after every call.
 //!
-//! **Invariants.** What is committed is never lost while a quorum of disks survives. Two members that have applied the
-//! same number of log entries hold the same keys. No clock is read: every call is told the time. Values are opaque.
+//! **Invariants.** Committed entries are never lost while a quorum of disks survives. Two members that have applied the same
+//! number of log entries hold the same keys. No clock is read. Values are opaque.
 //!
-//! **Not modelled.** Authentication and roles of etcd itself, its v2 API, downgrades, corruption checks, `fragment` and
-//! progress messages of watch streams (the API server reads [`Effect::Applied`] instead), lease checkpoints, limits of
-//! what is in flight between members. `NoLeader` is for the caller to answer, when [`Member::leader`] is none.
+//! **Not modelled.** etcd's authentication and roles, its v2 API, downgrades, corruption checks, `fragment` and progress
+//! messages of watch streams (the API server reads [`Effect::Applied`] instead), lease checkpoints, limits on in-flight
+//! messages. The caller must return `NoLeader` itself when [`Member::leader`] is `None`.
 //!
 //! Reading order: [`store`], [`raft`], [`command`], [`member`], [`effect`], [`error`].
 
@@ -23,7 +22,7 @@ pub mod raft;
 mod shared_list;
 pub mod store;
 
-pub use effect::{Answer, Effect, RequestId};
+pub use effect::{AdminResponse, Effect, RequestId};
 pub use error::EtcdError;
 pub use member::{Health, Member, Message, Status, request_timeout};
 pub use member_id::MemberId;

@@ -1,15 +1,15 @@
-//! Which member of the group.
+//! etcd member IDs.
 
 use std::fmt;
 
-/// The number of a member, shown in hexadecimal as etcd does: `8e9e05c52164694d`.
+/// Displayed in hexadecimal, as in etcd: `8e9e05c52164694d`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MemberId(pub u64);
 
 impl MemberId {
-    /// The number of the member called `name`: a digest of the name, as etcd's is a digest of its peer addresses.
+    /// Hashes the name; real etcd hashes the peer addresses.
     #[must_use]
-    pub fn of(name: &str) -> Self {
+    pub fn from_name(name: &str) -> Self {
         let fold = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
         Self(name.bytes().fold(0xcbf2_9ce4_8422_2325, fold))
     }

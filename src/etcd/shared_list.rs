@@ -1,25 +1,24 @@
-//! A long list of which every clone shares almost all: whole chunks behind `Arc`, so that a checkpoint of a Raft log or
-//! of a watch history costs one count per chunk and not one per element.
+//! A copy-on-write list of `Arc` chunks. Cloning a Raft log or a watch history for a checkpoint costs one reference count per
+//! chunk, not one per element.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// Elements per chunk: small enough that writing after a checkpoint copies little.
-const CHUNK: usize = 256;
+const CHUNK_LEN: usize = 256;
 
-/// Elements at consecutive positions, taken away at either end, added at the back.
+/// Elements have stable, consecutive positions. They are appended at the back and removed at either end.
 #[derive(Clone, Debug)]
 pub(super) struct SharedList<T> {
     chunks: VecDeque<Arc<Vec<T>>>,
     /// Position of the first element of the first chunk.
     base: u64,
-    /// Position of the first element that still counts.
+    /// Position of the first element that has not been dropped.
     start: u64,
     end: u64,
 }
 
 impl<T: Clone> SharedList<T> {
-    /// An empty list whose first element will stand at `start`.
     #[must_use]
     pub(super) fn starting_at(start: u64) -> Self {
         Self { chunks: VecDeque::new(), base: start, start, end: start }
@@ -37,12 +36,11 @@ impl<T: Clone> SharedList<T> {
         self.end
     }
 
-    /// Adds `element` at the back.
     pub(super) fn push(&mut self, element: T) {
         match self.chunks.back_mut() {
-            Some(chunk) if chunk.len() < CHUNK => Arc::make_mut(chunk).push(element),
+            Some(chunk) if chunk.len() < CHUNK_LEN => Arc::make_mut(chunk).push(element),
             _ => {
-                let mut chunk = Vec::with_capacity(CHUNK);
+                let mut chunk = Vec::with_capacity(CHUNK_LEN);
                 chunk.push(element);
                 self.chunks.push_back(Arc::new(chunk));
             }
@@ -50,44 +48,40 @@ impl<T: Clone> SharedList<T> {
         self.end += 1;
     }
 
-    /// The element at `position`.
     #[must_use]
     pub(super) fn get(&self, position: u64) -> Option<&T> {
         if position < self.start || position >= self.end {
             return None;
         }
         let offset = (position - self.base) as usize;
-        self.chunks.get(offset / CHUNK)?.get(offset % CHUNK)
+        self.chunks.get(offset / CHUNK_LEN)?.get(offset % CHUNK_LEN)
     }
 
-    /// The last element.
     #[must_use]
     pub(super) fn last(&self) -> Option<&T> {
         self.get(self.end.checked_sub(1)?)
     }
 
-    /// The elements from `position` on.
     pub(super) fn iter_from(&self, position: u64) -> impl DoubleEndedIterator<Item = &T> {
         (position.max(self.start)..self.end).filter_map(|position| self.get(position))
     }
 
-    /// Forgets the elements before `position`.
     pub(super) fn drop_before(&mut self, position: u64) {
         self.start = position.clamp(self.start, self.end);
-        while self.start - self.base >= CHUNK as u64 && self.chunks.pop_front().is_some() {
-            self.base += CHUNK as u64;
+        while self.start - self.base >= CHUNK_LEN as u64 && self.chunks.pop_front().is_some() {
+            self.base += CHUNK_LEN as u64;
         }
     }
 
-    /// Forgets the elements from `position` on.
+    /// Removes the elements from `position` on.
     pub(super) fn truncate(&mut self, position: u64) {
         self.end = position.clamp(self.start, self.end);
-        let kept = (self.end - self.base) as usize;
-        self.chunks.truncate(kept.div_ceil(CHUNK));
-        if !kept.is_multiple_of(CHUNK)
+        let retained = (self.end - self.base) as usize;
+        self.chunks.truncate(retained.div_ceil(CHUNK_LEN));
+        if !retained.is_multiple_of(CHUNK_LEN)
             && let Some(chunk) = self.chunks.back_mut()
         {
-            Arc::make_mut(chunk).truncate(kept % CHUNK);
+            Arc::make_mut(chunk).truncate(retained % CHUNK_LEN);
         }
     }
 }

@@ -1,12 +1,11 @@
-//! Archives as `kubectl cp` sends them through `tar`: plain files in the ustar format.
+//! The tar archives of `kubectl cp`: regular files in the ustar format.
 //!
 //! Source: POSIX.1-2017, `pax`, "ustar Interchange Format".
 
-/// Everything is in blocks of so many bytes.
-const BLOCK: usize = 512;
+const BLOCK_SIZE: usize = 512;
 const NAME_MAX: usize = 100;
 
-/// Files, by path.
+/// Pairs of path and content.
 pub type Files = Vec<(String, Vec<u8>)>;
 
 /// Packs files; `None` when a path is too long for the format.
@@ -16,17 +15,17 @@ pub fn pack<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>) -> Option<
     for (path, bytes) in files {
         archive.extend(header(path, bytes.len())?);
         archive.extend_from_slice(bytes);
-        archive.resize(archive.len().next_multiple_of(BLOCK), 0);
+        archive.resize(archive.len().next_multiple_of(BLOCK_SIZE), 0);
     }
-    archive.resize(archive.len() + 2 * BLOCK, 0);
+    archive.resize(archive.len() + 2 * BLOCK_SIZE, 0);
     Some(archive)
 }
 
-fn header(path: &str, size: usize) -> Option<[u8; BLOCK]> {
-    let mut block = [0; BLOCK];
+fn header(path: &str, size: usize) -> Option<[u8; BLOCK_SIZE]> {
+    let mut block = [0; BLOCK_SIZE];
     let mut put = |at: usize, text: &[u8]| block[at..at + text.len()].copy_from_slice(text);
     if path.len() > NAME_MAX {
-        // The folders before a slash may stand in a field of their own.
+        // The leading directories of a long path go into the `prefix` field.
         let cut = path.match_indices('/').map(|(at, _)| at).find(|at| path.len() - at - 1 <= NAME_MAX)?;
         if cut > 155 {
             return None;
@@ -49,12 +48,12 @@ fn header(path: &str, size: usize) -> Option<[u8; BLOCK]> {
     Some(block)
 }
 
-/// The plain files of an archive; what is cut off is left out.
+/// Extracts the regular files of an archive. A truncated file is skipped.
 #[must_use]
 pub fn unpack(archive: &[u8]) -> Files {
     let mut files = Vec::new();
     let mut rest = archive;
-    while let Some((block, after)) = rest.split_first_chunk::<BLOCK>() {
+    while let Some((block, after)) = rest.split_first_chunk::<BLOCK_SIZE>() {
         if block.iter().all(|byte| *byte == 0) {
             break;
         }
@@ -70,7 +69,7 @@ pub fn unpack(archive: &[u8]) -> Files {
             let name = text(0, NAME_MAX);
             files.push((if prefix.is_empty() { name } else { format!("{prefix}/{name}") }, bytes.to_vec()));
         }
-        rest = after.get(size.next_multiple_of(BLOCK)..).unwrap_or_default();
+        rest = after.get(size.next_multiple_of(BLOCK_SIZE)..).unwrap_or_default();
     }
     files
 }
@@ -80,11 +79,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_packed_comes_out_again() {
+    fn pack_and_unpack_round_trip() {
         let long = format!("{}/f", "d".repeat(120));
         let files = [("a", &b"one"[..]), ("b/c", &[7; 600][..]), (long.as_str(), &b""[..])];
         let archive = pack(files).unwrap();
-        assert_eq!(archive.len() % BLOCK, 0);
+        assert_eq!(archive.len() % BLOCK_SIZE, 0);
         let out = unpack(&archive);
         assert_eq!(out.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect::<Vec<_>>(), files);
         assert_eq!(unpack(&archive[..700]).len(), 1);

@@ -1,14 +1,14 @@
-//! Tab: the words that may stand where the cursor is.
+//! Tab completion of kubectl command lines.
 
 use podlab_model::Kind;
 
 use super::commands;
 
-/// Names of objects, for whoever holds a copy of the cluster.
+/// Lists the names of the objects of a kind in a namespace.
 pub type Lister<'l> = &'l dyn Fn(Kind, &str) -> Vec<String>;
 
 /// Commands whose arguments are names of one kind.
-const OF_ONE_KIND: &[(&str, Kind)] = &[
+const SINGLE_KIND_COMMANDS: &[(&str, Kind)] = &[
     ("logs", Kind::Pod),
     ("exec", Kind::Pod),
     ("cordon", Kind::Node),
@@ -17,11 +17,10 @@ const OF_ONE_KIND: &[(&str, Kind)] = &[
 ];
 
 /// Commands whose first argument is a kind.
-const OF_ANY_KIND: &[&str] =
+const ANY_KIND_COMMANDS: &[&str] =
     &["get", "describe", "delete", "edit", "label", "annotate", "patch", "explain", "expose", "scale", "wait", "taint"];
 
-/// What may stand instead of the word that ends at `cursor` (in bytes), sorted. `lister` gives the names of a kind's objects
-/// in a namespace; `namespace` is the one of the current context.
+/// Sorted completions for the word that ends at byte offset `cursor`. `namespace` is that of the current context.
 #[must_use]
 pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) -> Vec<String> {
     let mut cursor = cursor.min(line.len());
@@ -43,54 +42,55 @@ pub fn complete(line: &str, cursor: usize, namespace: &str, lister: Lister<'_>) 
 }
 
 fn candidates(words: &[&str], current: &str, namespace: &str, lister: Lister<'_>) -> Vec<String> {
-    let named = |kind: Kind, namespace: &str| lister(kind, if kind.is_namespaced() { namespace } else { "" });
+    let list_names = |kind: Kind, namespace: &str| lister(kind, if kind.is_namespaced() { namespace } else { "" });
     if matches!(words.last(), Some(&("-n" | "--namespace"))) {
-        return named(Kind::Namespace, "");
+        return list_names(Kind::Namespace, "");
     }
     if matches!(words.last(), Some(&("-o" | "--output"))) {
         return ["wide", "yaml", "json", "name", "jsonpath=", "custom-columns="].map(str::to_owned).to_vec();
     }
     let namespace = namespace_of(words).unwrap_or(namespace);
-    let plain = plain_words(words);
-    let Some((first, rest)) = plain.split_first() else { return commands::names().map(str::to_owned).collect() };
-    let command = commands::all().filter(|command| starts_with(&plain, command.path)).max_by_key(|it| it.path.len());
+    let positional = positional_args(words);
+    let Some((first, rest)) = positional.split_first() else { return commands::names().map(str::to_owned).collect() };
+    let command =
+        commands::all().filter(|command| starts_with(&positional, command.path)).max_by_key(|it| it.path.len());
     if current.starts_with('-') {
         let flags = command.map(|command| command.flags).unwrap_or_default();
         return flags.iter().chain(super::flags::GLOBAL).filter_map(|flag| flag_name(flag)).collect();
     }
-    let group = plain.join(" ");
+    let group = positional.join(" ");
     let children: Vec<String> = commands::children(&group).map(str::to_owned).collect();
     if !children.is_empty() {
         return children;
     }
-    if let Some((_, kind)) = OF_ONE_KIND.iter().find(|(name, _)| name == first) {
-        return if rest.is_empty() || *kind == Kind::Node { named(*kind, namespace) } else { Vec::new() };
+    if let Some((_, kind)) = SINGLE_KIND_COMMANDS.iter().find(|(name, _)| name == first) {
+        return if rest.is_empty() || *kind == Kind::Node { list_names(*kind, namespace) } else { Vec::new() };
     }
     if matches!(*first, "rollout" | "set") {
-        return of_kinds(&rest[rest.len().min(1)..], current, &[Kind::Deployment], namespace, &named);
+        return resource_candidates(&rest[rest.len().min(1)..], current, &[Kind::Deployment], namespace, &list_names);
     }
-    if OF_ANY_KIND.contains(first) {
+    if ANY_KIND_COMMANDS.contains(first) {
         let all: Vec<Kind> = Kind::all().collect();
-        return of_kinds(rest, current, &all, namespace, &named);
+        return resource_candidates(rest, current, &all, namespace, &list_names);
     }
     Vec::new()
 }
 
-/// A kind, then names; or `kind/name`.
-fn of_kinds(
+/// Completes `KIND NAME...` or `KIND/NAME`.
+fn resource_candidates(
     rest: &[&str],
     current: &str,
     kinds: &[Kind],
     namespace: &str,
-    named: &dyn Fn(Kind, &str) -> Vec<String>,
+    list_names: &dyn Fn(Kind, &str) -> Vec<String>,
 ) -> Vec<String> {
     if let Some((word, _)) = current.split_once('/') {
         let Some(kind) = Kind::from_word(word) else { return Vec::new() };
-        return named(kind, namespace).into_iter().map(|name| format!("{word}/{name}")).collect();
+        return list_names(kind, namespace).into_iter().map(|name| format!("{word}/{name}")).collect();
     }
     match rest.first() {
         None => kinds.iter().map(|kind| kind.plural().to_owned()).collect(),
-        Some(word) => Kind::from_word(word).map(|kind| named(kind, namespace)).unwrap_or_default(),
+        Some(word) => Kind::from_word(word).map(|kind| list_names(kind, namespace)).unwrap_or_default(),
     }
 }
 
@@ -100,9 +100,9 @@ fn namespace_of<'w>(words: &[&'w str]) -> Option<&'w str> {
     pair.or_else(|| words.iter().rev().find_map(|word| word.strip_prefix("--namespace=")))
 }
 
-/// The words that are no flags and no values of the commonest flags.
-fn plain_words<'w>(words: &[&'w str]) -> Vec<&'w str> {
-    let mut plain = Vec::new();
+/// Drops all flags, and the values of the most common ones.
+fn positional_args<'w>(words: &[&'w str]) -> Vec<&'w str> {
+    let mut positional = Vec::new();
     let mut words = words.iter();
     while let Some(word) = words.next() {
         match *word {
@@ -110,10 +110,10 @@ fn plain_words<'w>(words: &[&'w str]) -> Vec<&'w str> {
                 words.next();
             }
             word if word.starts_with('-') => {}
-            word => plain.push(word),
+            word => positional.push(word),
         }
     }
-    plain
+    positional
 }
 
 fn starts_with(words: &[&str], path: &str) -> bool {
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn words_come_from_where_they_stand() {
+    fn candidates_depend_on_the_position() {
         assert_eq!(completed("kubectl desc"), ["describe"]);
         assert_eq!(completed("get persistentvolumec"), ["persistentvolumeclaims"]);
         assert_eq!(completed("k get pods w"), ["web-1"]);

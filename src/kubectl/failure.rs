@@ -1,4 +1,4 @@
-//! How a command ends early, and the words in which it says so.
+//! kubectl's errors and how they are printed.
 //!
 //! Source: `kubectl/pkg/cmd/util/helpers.go`.
 
@@ -7,126 +7,120 @@ use podlab_apiserver::{Reason, Status};
 /// Why a verb did not run to its end.
 #[derive(Clone, Debug)]
 pub enum Failure {
-    /// It waits for an answer.
+    /// The verb is waiting for a reply and will be run again.
     Suspended,
-    /// It ends with this code and has said all there is to say.
+    /// Exit with this code; everything has already been printed.
     Exit(i32),
-    /// The server refused, possibly while something of kubectl's own was done: `error when creating "p.yaml"`.
-    Refused(Box<Status>),
-    /// kubectl itself refuses; printed after `error: `.
-    Text(String),
-    /// kubectl itself refuses; printed as it stands.
+    /// An API error, possibly prefixed with context such as `error when creating "p.yaml"`.
+    Server(Box<Status>),
+    /// A client-side error, printed after `error: `.
+    Client(String),
+    /// A client-side error, printed verbatim.
     Plain(String),
-    /// Several things went wrong, each on its own line.
-    Many(Vec<Failure>),
+    /// Several errors, printed one per line.
+    Aggregate(Vec<Failure>),
 }
 
 impl Failure {
-    /// kubectl's own refusal.
-    pub fn text_of(text: impl Into<String>) -> Self {
-        Self::Text(text.into())
+    pub fn client(text: impl Into<String>) -> Self {
+        Self::Client(text.into())
     }
 
-    /// A refusal with a pointer to the help of a command (`UsageErrorf`).
+    /// An error that points to the command's help (`UsageErrorf`).
     #[must_use]
     pub fn usage(command: &str, text: &str) -> Self {
-        Self::Text(format!("{text}\nSee 'kubectl {command} -h' for help and examples"))
+        Self::Client(format!("{text}\nSee 'kubectl {command} -h' for help and examples"))
     }
 
-    /// What is not part of podlab's kubectl.
+    /// The error for a kubectl feature that podlab lacks.
     #[must_use]
     pub fn not_modelled(what: &str) -> Self {
-        Self::Text(format!("{what} is not modelled by podlab"))
+        Self::Client(format!("{what} is not modelled by podlab"))
     }
 
-    /// The server's refusal.
     #[must_use]
-    pub fn status(status: &Status) -> Self {
-        Self::Refused(Box::new(status.clone()))
+    pub fn from_status(status: &Status) -> Self {
+        Self::Server(Box::new(status.clone()))
     }
 
-    /// One failure for several; `Ok` for none.
-    ///
-    /// # Errors
-    /// The failures, if there are any.
-    pub fn all(mut failures: Vec<Self>) -> Result<(), Self> {
+    /// Combines the failures into one; `Ok` if there are none.
+    pub fn aggregate(mut failures: Vec<Self>) -> Result<(), Self> {
         match failures.len() {
             0 => Ok(()),
             1 => Err(failures.remove(0)),
-            _ => Err(Self::Many(failures)),
+            _ => Err(Self::Aggregate(failures)),
         }
     }
 
-    /// Whether the server refused for this reason.
+    /// Whether this is an API error with the given reason.
     #[must_use]
     pub fn is(&self, reason: Reason) -> bool {
-        matches!(self, Self::Refused(status) if status.is(reason))
+        matches!(self, Self::Server(status) if status.is(reason))
     }
 
-    /// The refusal with what was being done in front of it.
+    /// Prefixes the message with `what`.
     #[must_use]
-    pub fn while_doing(self, what: &str) -> Self {
+    pub fn with_context(self, what: &str) -> Self {
         match self {
-            Self::Refused(mut status) => {
+            Self::Server(mut status) => {
                 status.message = format!("{what}: {}", status.message);
-                Self::Refused(status)
+                Self::Server(status)
             }
-            Self::Text(text) => Self::Text(format!("{what}: {text}")),
+            Self::Client(text) => Self::Client(format!("{what}: {text}")),
             other => other,
         }
     }
 
-    /// The refusal of an object that came from `source` (`AddSourceToErr`).
+    /// Prefixes the message with the file that the object came from (`AddSourceToErr`).
     #[must_use]
-    pub fn from_source(self, doing: &str, source: &str) -> Self {
-        if source.is_empty() { self } else { self.while_doing(&format!("error when {doing} {source:?}")) }
+    pub fn with_source(self, action: &str, source: &str) -> Self {
+        if source.is_empty() { self } else { self.with_context(&format!("error when {action} {source:?}")) }
     }
 
-    /// The refusal as text inside a sentence of kubectl's own.
+    /// The bare message, for embedding in another message.
     #[must_use]
     pub fn message(&self) -> String {
         match self {
             Self::Suspended | Self::Exit(_) => String::new(),
-            Self::Refused(status) => status.message.clone(),
-            Self::Text(text) | Self::Plain(text) => text.clone(),
-            Self::Many(failures) => failures.iter().map(Self::message).collect::<Vec<_>>().join(", "),
+            Self::Server(status) => status.message.clone(),
+            Self::Client(text) | Self::Plain(text) => text.clone(),
+            Self::Aggregate(failures) => failures.iter().map(Self::message).collect::<Vec<_>>().join(", "),
         }
     }
 
-    /// The exit code.
     #[must_use]
-    pub fn code(&self) -> i32 {
+    pub fn exit_code(&self) -> i32 {
         match self {
             Self::Exit(code) => *code,
             _ => 1,
         }
     }
 
-    /// What is printed on standard error, its last line ended.
+    /// Ends with a newline unless it is empty.
     #[must_use]
-    pub fn text(&self) -> String {
+    pub fn stderr_text(&self) -> String {
         let text = match self {
             Self::Suspended | Self::Exit(_) => return String::new(),
-            Self::Refused(status) if status.is(Reason::Invalid) => invalid(status),
-            Self::Refused(status) => standard(status),
-            Self::Text(text) if text.starts_with("error: ") => text.clone(),
-            Self::Text(text) => format!("error: {text}"),
+            Self::Server(status) if status.is(Reason::Invalid) => invalid_error_message(status),
+            Self::Server(status) => standard_error_message(status),
+            Self::Client(text) if text.starts_with("error: ") => text.clone(),
+            Self::Client(text) => format!("error: {text}"),
             Self::Plain(text) => text.clone(),
-            Self::Many(failures) => failures.iter().map(Self::one_of_many).collect::<Vec<_>>().join("\n"),
+            Self::Aggregate(failures) => failures.iter().map(Self::aggregate_line).collect::<Vec<_>>().join("\n"),
         };
         if text.ends_with('\n') { text } else { text + "\n" }
     }
 
-    /// One of several failures: kubectl's own stand without `error: ` then.
-    fn one_of_many(&self) -> String {
+    /// Inside an aggregate, client-side errors have no `error: ` prefix.
+    fn aggregate_line(&self) -> String {
         match self {
-            Self::Refused(status) => standard(status),
+            Self::Server(status) => standard_error_message(status),
             other => other.message(),
         }
     }
 }
 
-fn standard(status: &Status) -> String {
+fn standard_error_message(status: &Status) -> String {
     match status.reason {
         Reason::Unauthorized => format!("error: You must be logged in to the server ({})", status.message),
         Reason::NoConnection if status.message.contains("connection refused") => {
@@ -140,7 +134,7 @@ fn standard(status: &Status) -> String {
     }
 }
 
-fn invalid(status: &Status) -> String {
+fn invalid_error_message(status: &Status) -> String {
     let Some(details) = &status.details else {
         return match status.message.as_str() {
             "" => "The request is invalid".into(),

@@ -1,8 +1,8 @@
-//! Flags of a command line, read as pflag and cobra read them, with their words for what is wrong.
+//! Flag parsing with the behaviour and error messages of pflag and cobra.
 //!
-//! A flag is declared by a short text: an optional letter, a sign for its type, its name, and `=value` for what it means
-//! when given without a value. Signs: `!` yes or no, `:` text, `#` whole number, `~` duration, `+` list, and `?` for a text
-//! whose value may be left out.
+//! A flag is declared by a short string: an optional shorthand letter, a type sigil, the name, and optionally `=value`, the
+//! value implied when none is given. Sigils: `!` bool, `:` string, `#` integer, `~` duration, `+` list, `?` string with an
+//! optional value.
 
 use std::collections::BTreeMap;
 
@@ -29,48 +29,46 @@ pub const GLOBAL: &[&str] = &[
     "!warnings-as-errors",
 ];
 
-/// What a command line said.
+/// A parsed command line.
 #[derive(Clone, Debug, Default)]
 pub struct Flags {
     values: BTreeMap<&'static str, Vec<String>>,
-    /// Words that are no flags, in order.
+    /// Positional arguments.
     pub args: Vec<String>,
-    /// How many of them stood before `--`.
+    /// The number of positional arguments before `--`.
     pub dash: Option<usize>,
 }
 
-/// A declared flag.
 #[derive(Clone, Copy, Debug)]
-struct Declared {
-    letter: Option<char>,
-    sign: char,
+struct FlagSpec {
+    shorthand: Option<char>,
+    sigil: char,
     name: &'static str,
     implied: &'static str,
 }
 
-impl Declared {
-    fn read(text: &'static str) -> Option<Self> {
-        let sign_at = text.find(['!', ':', '#', '~', '+', '?'])?;
-        let (name, implied) = text[sign_at + 1..].split_once('=').unwrap_or((&text[sign_at + 1..], ""));
-        let sign = text[sign_at..].chars().next()?;
-        let implied = if sign == '!' { "true" } else { implied };
-        Some(Self { letter: text[..sign_at].chars().next(), sign, name, implied })
+impl FlagSpec {
+    fn parse(text: &'static str) -> Option<Self> {
+        let sigil_at = text.find(['!', ':', '#', '~', '+', '?'])?;
+        let (name, implied) = text[sigil_at + 1..].split_once('=').unwrap_or((&text[sigil_at + 1..], ""));
+        let sigil = text[sigil_at..].chars().next()?;
+        let implied = if sigil == '!' { "true" } else { implied };
+        Some(Self { shorthand: text[..sigil_at].chars().next(), sigil, name, implied })
     }
 
-    /// Whether it may stand without a value.
-    fn is_optional(self) -> bool {
-        matches!(self.sign, '!' | '?')
+    fn is_value_optional(self) -> bool {
+        matches!(self.sigil, '!' | '?')
     }
 }
 
 impl Flags {
-    /// Reads `words` of `command` with the flags declared in `known`.
+    /// Parses the arguments of `command`, which accepts the flags in `known` and the global ones.
     ///
     /// # Errors
     /// For unknown flags, missing values and values of the wrong type.
     pub fn parse(command: &str, known: &'static [&'static str], words: &[String]) -> Result<Self, Failure> {
-        let declared: Vec<Declared> = known.iter().chain(GLOBAL).filter_map(|text| Declared::read(text)).collect();
-        let refuse = |text: String| Failure::text_of(format!("{text}\nSee 'kubectl {command} --help' for usage."));
+        let declared: Vec<FlagSpec> = known.iter().chain(GLOBAL).filter_map(|text| FlagSpec::parse(text)).collect();
+        let usage_error = |text: String| Failure::client(format!("{text}\nSee 'kubectl {command} --help' for usage."));
         let mut flags = Self::default();
         let mut words = words.iter();
         while let Some(word) = words.next() {
@@ -79,9 +77,9 @@ impl Flags {
                 flags.args.extend(words.cloned());
                 break;
             } else if let Some(long) = word.strip_prefix("--") {
-                flags.long(long, &declared, &mut words).map_err(refuse)?;
+                flags.parse_long(long, &declared, &mut words).map_err(usage_error)?;
             } else if word.len() > 1 && word.starts_with('-') {
-                flags.letters(word, &declared, &mut words).map_err(refuse)?;
+                flags.parse_shorthands(word, &declared, &mut words).map_err(usage_error)?;
             } else {
                 flags.args.push(word.clone());
             }
@@ -89,10 +87,10 @@ impl Flags {
         Ok(flags)
     }
 
-    fn long<'w>(
+    fn parse_long<'w>(
         &mut self,
         long: &str,
-        declared: &[Declared],
+        declared: &[FlagSpec],
         words: &mut impl Iterator<Item = &'w String>,
     ) -> Result<(), String> {
         let (name, value) = long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
@@ -103,57 +101,57 @@ impl Flags {
         let flag = known.ok_or_else(|| format!("unknown flag: --{name}"))?;
         let value = match value {
             Some(value) => value.to_owned(),
-            None if flag.is_optional() => flag.implied.to_owned(),
+            None if flag.is_value_optional() => flag.implied.to_owned(),
             None => words.next().cloned().ok_or_else(|| format!("flag needs an argument: --{name}"))?,
         };
         self.set(flag, &value, &format!("--{name}"))
     }
 
-    fn letters<'w>(
+    fn parse_shorthands<'w>(
         &mut self,
         word: &str,
-        declared: &[Declared],
+        declared: &[FlagSpec],
         words: &mut impl Iterator<Item = &'w String>,
     ) -> Result<(), String> {
         let mut rest = word.get(1..).unwrap_or_default();
         while let Some(letter) = rest.chars().next() {
-            let shown = rest;
+            let spelling = rest;
             rest = &rest[letter.len_utf8()..];
-            let known = declared.iter().find(|flag| flag.letter == Some(letter));
-            let flag = known.ok_or_else(|| format!("unknown shorthand flag: {letter:?} in -{shown}"))?;
+            let known = declared.iter().find(|flag| flag.shorthand == Some(letter));
+            let flag = known.ok_or_else(|| format!("unknown shorthand flag: {letter:?} in -{spelling}"))?;
             let value = if let Some(value) = rest.strip_prefix('=') {
                 rest = "";
                 value.to_owned()
-            } else if flag.is_optional() {
+            } else if flag.is_value_optional() {
                 flag.implied.to_owned()
             } else if !rest.is_empty() {
                 std::mem::take(&mut rest).to_owned()
             } else {
-                words.next().cloned().ok_or_else(|| format!("flag needs an argument: {letter:?} in -{shown}"))?
+                words.next().cloned().ok_or_else(|| format!("flag needs an argument: {letter:?} in -{spelling}"))?
             };
             self.set(flag, &value, &format!("-{letter}, --{}", flag.name))?;
         }
         Ok(())
     }
 
-    fn set(&mut self, flag: &Declared, value: &str, shown: &str) -> Result<(), String> {
-        let wrong = |why: String| Err(format!("invalid argument {value:?} for \"{shown}\" flag: {why}"));
-        match flag.sign {
+    fn set(&mut self, flag: &FlagSpec, value: &str, spelling: &str) -> Result<(), String> {
+        let invalid = |why: String| Err(format!("invalid argument {value:?} for \"{spelling}\" flag: {why}"));
+        match flag.sigil {
             '!' if !matches!(value, "true" | "false" | "1" | "0" | "t" | "f" | "T" | "F" | "True" | "False") => {
-                return wrong(format!("strconv.ParseBool: parsing {value:?}: invalid syntax"));
+                return invalid(format!("strconv.ParseBool: parsing {value:?}: invalid syntax"));
             }
             '#' if value.parse::<i64>().is_err() => {
-                return wrong(format!("strconv.ParseInt: parsing {value:?}: invalid syntax"));
+                return invalid(format!("strconv.ParseInt: parsing {value:?}: invalid syntax"));
             }
-            '~' if duration(value).is_none() => return wrong(format!("time: invalid duration {value:?}")),
+            '~' if parse_duration(value).is_none() => return invalid(format!("time: invalid duration {value:?}")),
             _ => {}
         }
         self.values.entry(flag.name).or_default().push(value.to_owned());
         Ok(())
     }
 
-    /// Takes a flag back, for a command to which it means something else.
-    pub fn forget(&mut self, name: &str) {
+    /// Removes a flag, for commands that give it a different meaning.
+    pub fn remove(&mut self, name: &str) {
         self.values.remove(name);
     }
 
@@ -163,16 +161,14 @@ impl Flags {
         self.values.contains_key(name)
     }
 
-    /// A yes-or-no flag; no when absent.
     #[must_use]
-    pub fn yes(&self, name: &str) -> bool {
+    pub fn is_true(&self, name: &str) -> bool {
         self.text(name).is_some_and(|value| matches!(value, "true" | "1" | "t" | "T" | "True"))
     }
 
-    /// A yes-or-no flag that is yes when absent.
     #[must_use]
-    pub fn not_no(&self, name: &str) -> bool {
-        !self.has(name) || self.yes(name)
+    pub fn is_true_or_unset(&self, name: &str) -> bool {
+        !self.has(name) || self.is_true(name)
     }
 
     /// The last value given.
@@ -181,7 +177,6 @@ impl Flags {
         self.values.get(name)?.last().map(String::as_str)
     }
 
-    /// The last value given, or nothing.
     #[must_use]
     pub fn text_or_empty(&self, name: &str) -> &str {
         self.text(name).unwrap_or_default()
@@ -193,28 +188,26 @@ impl Flags {
         self.values.get(name).map(Vec::as_slice).unwrap_or_default()
     }
 
-    /// All values given, cut at commas.
+    /// All values given, split at commas.
     #[must_use]
     pub fn list(&self, name: &str) -> Vec<&str> {
         self.all(name).iter().flat_map(|value| value.split(',')).filter(|part| !part.is_empty()).collect()
     }
 
-    /// A whole number.
     #[must_use]
     pub fn number(&self, name: &str) -> Option<i64> {
         self.text(name)?.parse().ok()
     }
 
-    /// A span of time.
     #[must_use]
-    pub fn span(&self, name: &str) -> Option<SimDuration> {
-        duration(self.text(name)?)
+    pub fn duration(&self, name: &str) -> Option<SimDuration> {
+        parse_duration(self.text(name)?)
     }
 }
 
-/// A span as Go reads it: `30s`, `1m30s`, `1.5h`, `500ms`; negative spans count as none.
+/// Parses a Go duration: `30s`, `1m30s`, `1.5h`, `500ms`. Negative durations become zero.
 #[must_use]
-pub fn duration(text: &str) -> Option<SimDuration> {
+pub fn parse_duration(text: &str) -> Option<SimDuration> {
     let text = text.strip_prefix('-').map_or(Some(text), |rest| (!rest.is_empty()).then_some("0"))?;
     if text == "0" {
         return Some(SimDuration::ZERO);
@@ -255,26 +248,26 @@ mod tests {
 
     fn parse(line: &str) -> Result<Flags, String> {
         let words: Vec<String> = line.split(' ').map(str::to_owned).collect();
-        Flags::parse("get", KNOWN, &words).map_err(|failure| failure.text())
+        Flags::parse("get", KNOWN, &words).map_err(|failure| failure.stderr_text())
     }
 
     #[test]
-    fn flags_stand_in_every_form() {
+    fn every_flag_syntax_is_parsed() {
         let flags =
             parse("pods -Ao yaml -nkube-system --replicas=3 --dry-run -f a,b -f=c --timeout 1m30s -- -x").unwrap();
         assert_eq!(flags.args, ["pods", "-x"]);
         assert_eq!(flags.dash, Some(1));
-        assert!(flags.yes("all-namespaces"));
+        assert!(flags.is_true("all-namespaces"));
         assert_eq!(flags.text("output"), Some("yaml"));
         assert_eq!(flags.text("namespace"), Some("kube-system"));
         assert_eq!(flags.number("replicas"), Some(3));
         assert_eq!(flags.text("dry-run"), Some("unchanged"));
         assert_eq!(flags.list("filename"), ["a", "b", "c"]);
-        assert_eq!(flags.span("timeout"), Some(SimDuration::from_secs(90)));
+        assert_eq!(flags.duration("timeout"), Some(SimDuration::from_secs(90)));
     }
 
     #[test]
-    fn mistakes_are_told_in_pflags_words() {
+    fn errors_match_pflag() {
         let refused = |line: &str| parse(line).unwrap_err();
         let help = "\nSee 'kubectl get --help' for usage.\n";
         assert_eq!(refused("--nope"), format!("error: unknown flag: --nope{help}"));
@@ -284,9 +277,9 @@ mod tests {
         let number =
             "error: invalid argument \"x\" for \"--replicas\" flag: strconv.ParseInt: parsing \"x\": invalid syntax";
         assert_eq!(refused("--replicas=x"), format!("{number}{help}"));
-        for wrong in ["", "s", "5", "5x", "1..5s", "99999999999999999999s"] {
-            assert_eq!(duration(wrong), None, "{wrong}");
+        for invalid in ["", "s", "5", "5x", "1..5s", "99999999999999999999s"] {
+            assert_eq!(parse_duration(invalid), None, "{invalid}");
         }
-        assert_eq!(duration("1.5s"), Some(SimDuration::from_millis(1500)));
+        assert_eq!(parse_duration("1.5s"), Some(SimDuration::from_millis(1500)));
     }
 }

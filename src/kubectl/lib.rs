@@ -1,17 +1,17 @@
-//! kubectl: its verbs as programs that can wait, spoken to the API in process.
+//! An in-process kubectl whose commands can suspend while they wait for the API server.
 //!
-//! What comes in: a line as people type it, with a [`Workspace`] of files, then [`Reply`]s to what was asked for. What
-//! goes out: [`Step`]s: requests, timers, text to print, a text to edit, the exit code.
+//! Input: a command line and a [`Workspace`] of files, then a [`Reply`] for each request. Output: [`Step`]s (requests, timers,
+//! text to print, text to edit, the exit code).
 //!
-//! **How a verb waits.** A verb is an ordinary function over a [`Session`]. A call that needs an answer which is not there
-//! yet ends the function with [`Failure::Suspended`]; once the answer has come it is recorded, and the function runs
-//! again from its start: what is recorded is answered from the record, what was printed is not printed twice. So the
-//! whole state of a running command is its words and its record, which is `Clone` and the same in every replay.
+//! **How a verb waits.** A verb is an ordinary function over a [`Session`]. A call whose response has not arrived returns
+//! [`Failure::Suspended`]. When the response arrives it is appended to a journal and the function runs again from the start:
+//! earlier calls are answered from the journal, and output is not repeated. The whole state of a running command is therefore
+//! its command line and its journal, which is `Clone` and deterministic.
 //!
 //! Behaviour and texts are those of kubectl v1.36. **Not modelled:** kustomize, plugins, proxy, port-forward,
 //! certificates, more than one context; each says so.
 //!
-//! Reading order: [`invocation`], [`session`], [`record`], [`failure`], [`words`], [`flags`], [`commands`], [`manifests`],
+//! Reading order: [`invocation`], [`session`], [`journal`], [`failure`], [`words`], [`flags`], [`commands`], [`manifests`],
 //! [`resources`], [`output`], [`verbs`], [`completion`].
 
 pub mod archive;
@@ -20,9 +20,9 @@ pub mod completion;
 pub mod failure;
 pub mod flags;
 pub mod invocation;
+pub mod journal;
 pub mod manifests;
 pub mod output;
-pub mod record;
 pub mod resources;
 pub mod session;
 pub mod verbs;
@@ -31,7 +31,7 @@ pub mod words;
 pub use completion::{Lister, complete};
 pub use failure::Failure;
 pub use invocation::{Defaults, Invocation, Reply, Step, StreamName, Workspace};
-pub use record::{Arrival, Handle};
+pub use journal::{Arrival, Handle};
 pub use session::Session;
 
 #[cfg(test)]

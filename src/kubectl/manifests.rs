@@ -1,4 +1,4 @@
-//! Manifests named by `-f`: which files, which objects, what is wrong with them before any server sees them.
+//! Reading the manifests named by `-f`, with client-side validation.
 //!
 //! Source: `cli-runtime/pkg/resource/{builder,visitor,mapper}.go`.
 
@@ -13,9 +13,9 @@ use super::failure::Failure;
 use super::flags::Flags;
 use super::session::Session;
 
-/// What errors call standard input.
+/// The name of standard input in error messages.
 const STDIN: &str = "STDIN";
-/// What a directory is searched for.
+/// The extensions of the files that are read from a directory.
 const EXTENSIONS: [&str; 3] = [".json", ".yaml", ".yml"];
 
 /// Flags of every verb that reads manifests.
@@ -24,11 +24,10 @@ pub const FLAGS: [&str; 3] = ["f+filename", "k:kustomize", "R!recursive"];
 /// An object as a file describes it.
 #[derive(Clone, Debug)]
 pub struct Manifest {
-    /// What it is.
     pub kind: Kind,
-    /// Its namespace; empty when the kind has none.
+    /// Empty for cluster-scoped kinds.
     pub namespace: Arc<str>,
-    /// Its name; empty if one is to be generated.
+    /// Empty if the name is to be generated.
     pub name: String,
     /// The file, or `STDIN`.
     pub source: String,
@@ -36,28 +35,27 @@ pub struct Manifest {
     pub value: Value,
 }
 
-/// Whether the command line names files.
 #[must_use]
-pub fn are_named(flags: &Flags) -> bool {
+pub fn has_file_flags(flags: &Flags) -> bool {
     flags.has("filename") || flags.has("kustomize")
 }
 
-/// All objects of all named files, and what went wrong beside them.
+/// Reads the objects of all named files. Errors in single documents are returned next to the valid objects.
 ///
 /// # Errors
-/// When a file does not exist, or is not to be had.
+/// When a file does not exist or cannot be read.
 pub fn read(session: &mut Session<'_>, flags: &Flags) -> Result<(Vec<Manifest>, Vec<Failure>), Failure> {
     if flags.has("kustomize") {
         return Err(Failure::not_modelled("kustomize (-k)"));
     }
     let mut texts = Vec::new();
     for path in flags.list("filename") {
-        texts.extend(files(session, path, flags.yes("recursive"))?);
+        texts.extend(resolve_path(session, path, flags.is_true("recursive"))?);
     }
     let (mut manifests, mut failures) = (Vec::new(), Vec::new());
     for (source, text) in texts {
         match yaml::read(&source, &text) {
-            Err(error) => failures.push(Failure::text_of(error.to_string())),
+            Err(error) => failures.push(Failure::client(error.to_string())),
             Ok(documents) => {
                 for document in documents {
                     match flatten(session, flags, &source, document.value) {
@@ -72,12 +70,12 @@ pub fn read(session: &mut Session<'_>, flags: &Flags) -> Result<(Vec<Manifest>, 
     Ok((manifests, failures))
 }
 
-/// The files behind one word of `-f`.
-fn files(session: &Session<'_>, path: &str, is_recursive: bool) -> Result<Vec<(String, Arc<str>)>, Failure> {
+/// The names and contents of the files that one `-f` value refers to.
+fn resolve_path(session: &Session<'_>, path: &str, is_recursive: bool) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let workspace = session.workspace();
     if path == "-" {
-        let nothing = || Failure::text_of("standard input is empty: type the manifest into a file and name it with -f");
-        return Ok(vec![(STDIN.into(), workspace.stdin.clone().ok_or_else(nothing)?)]);
+        let no_stdin = || Failure::client("standard input is empty: type the manifest into a file and name it with -f");
+        return Ok(vec![(STDIN.into(), workspace.stdin.clone().ok_or_else(no_stdin)?)]);
     }
     if path.starts_with("http://") || path.starts_with("https://") {
         return Err(Failure::not_modelled("reading manifests from the network"));
@@ -94,7 +92,7 @@ fn files(session: &Session<'_>, path: &str, is_recursive: bool) -> Result<Vec<(S
     };
     let inside: Vec<&String> = workspace.files.keys().filter(is_inside).collect();
     if inside.is_empty() && !workspace.files.keys().any(|file| file.starts_with(&folder)) || inside.is_empty() {
-        return Err(Failure::text_of(format!("the path {path:?} does not exist")));
+        return Err(Failure::client(format!("the path {path:?} does not exist")));
     }
     Ok(inside.into_iter().map(|file| (file.clone(), Arc::clone(&workspace.files[file]))).collect())
 }
@@ -110,47 +108,55 @@ fn flatten(session: &mut Session<'_>, flags: &Flags, source: &str, value: Value)
             }
             Ok(all)
         }
-        None => one(session, flags, source, value).map(|manifest| vec![manifest]),
+        None => parse_manifest(session, flags, source, value).map(|manifest| vec![manifest]),
     }
 }
 
-fn one(session: &mut Session<'_>, flags: &Flags, source: &str, mut value: Value) -> Result<Manifest, Failure> {
+fn parse_manifest(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    source: &str,
+    mut value: Value,
+) -> Result<Manifest, Failure> {
     let text = |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let (version, kind) = (text("apiVersion"), text("kind"));
     let unset: Vec<&str> = [("apiVersion not set", &version), ("kind not set", &kind)]
         .into_iter()
-        .filter_map(|(said, value)| value.is_empty().then_some(said))
+        .filter_map(|(message, value)| value.is_empty().then_some(message))
         .collect();
     if !unset.is_empty() {
         let unset = if unset.len() > 1 { format!("[{}]", unset.join(", ")) } else { unset.concat() };
-        return Err(Failure::text_of(format!(
+        return Err(Failure::client(format!(
             "error validating {source:?}: error validating data: {unset}; if you choose to ignore these errors, turn \
              validation off with --validate=false"
         )));
     }
-    let named = |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let (name, given) = (named("/metadata/name"), named("/metadata/namespace"));
+    let string_at = |field: &str| value.pointer(field).and_then(Value::as_str).unwrap_or_default().to_owned();
+    let (name, given_namespace) = (string_at("/metadata/name"), string_at("/metadata/namespace"));
     let known = match Kind::from_gvk(&version, &kind) {
         Some(known) => Some(known),
-        None => session.custom_kinds()?.into_iter().find(|one| one.info().is(&version, &kind)),
+        None => session
+            .custom_kinds()?
+            .into_iter()
+            .find(|parse_manifest| parse_manifest.info().matches_gvk(&version, &kind)),
     };
     let known = known.ok_or_else(|| {
-        Failure::text_of(format!(
-            "resource mapping not found for name: {name:?} namespace: {given:?} from {source:?}: no matches for kind \
+        Failure::client(format!(
+            "resource mapping not found for name: {name:?} namespace: {given_namespace:?} from {source:?}: no matches for kind \
              {kind:?} in version {version:?}\nensure CRDs are installed first"
         ))
     })?;
     if !known.is_namespaced() {
         return Ok(Manifest { kind: known, namespace: "".into(), name, source: source.to_owned(), value });
     }
-    if flags.has("namespace") && !given.is_empty() && *given != *session.namespace() {
+    if flags.has("namespace") && !given_namespace.is_empty() && *given_namespace != *session.namespace() {
         let here = session.namespace();
-        return Err(Failure::text_of(format!(
-            "the namespace from the provided object {given:?} does not match the namespace {here:?}. You must pass \
-             '--namespace={given}' to perform this operation."
+        return Err(Failure::client(format!(
+            "the namespace from the provided object {given_namespace:?} does not match the namespace {here:?}. You must pass \
+             '--namespace={given_namespace}' to perform this operation."
         )));
     }
-    let namespace: Arc<str> = if given.is_empty() { session.namespace() } else { given.into() };
+    let namespace: Arc<str> = if given_namespace.is_empty() { session.namespace() } else { given_namespace.into() };
     if let Some(fields) = value.as_object_mut() {
         let meta = fields.entry("metadata").or_insert_with(|| json!({}));
         if let Some(meta) = meta.as_object_mut() {
@@ -160,16 +166,13 @@ fn one(session: &mut Session<'_>, flags: &Flags, source: &str, mut value: Value)
     Ok(Manifest { kind: known, namespace, name, source: source.to_owned(), value })
 }
 
-/// What `--validate` asks of the server.
-///
-/// # Errors
-/// When it says something else than kubectl knows.
-pub fn validation(flags: &Flags) -> Result<FieldValidation, Failure> {
+/// Parses `--validate`.
+pub fn field_validation(flags: &Flags) -> Result<FieldValidation, Failure> {
     match flags.text("validate").unwrap_or("strict") {
         "strict" | "true" => Ok(FieldValidation::Strict),
         "warn" => Ok(FieldValidation::Warn),
         "ignore" | "false" => Ok(FieldValidation::Ignore),
-        other => Err(Failure::text_of(format!(
+        other => Err(Failure::client(format!(
             "invalid - validate option {other:?}; must be one of: strict (or true), warn, ignore (or false)"
         ))),
     }

@@ -1,4 +1,4 @@
-//! `-o`: how objects are printed.
+//! Output formats (`-o`) and `--dry-run`.
 //!
 //! Source: `cli-runtime/pkg/genericclioptions/*_flags.go`, `kubectl/pkg/cmd/get/*_flags.go`.
 
@@ -13,40 +13,34 @@ use super::failure::Failure;
 use super::flags::Flags;
 use super::session::Session;
 
-/// A way of printing.
+/// The value of `-o`.
 #[derive(Clone, Debug)]
 pub enum Format {
-    /// For people; or a line such as `pod/web created`.
+    /// The default: a table, or a line such as `pod/web created`.
     Human,
     /// A table with all its columns.
     Wide,
-    /// `-o yaml`.
     Yaml,
-    /// `-o json`.
     Json,
-    /// `-o name`.
     Name,
-    /// `-o jsonpath=…`.
     JsonPath(Template),
-    /// `-o jsonpath-as-json=…`.
     JsonPathAsJson(Template),
-    /// `-o custom-columns=…`.
-    Columns(CustomColumns),
+    CustomColumns(CustomColumns),
 }
 
 impl Format {
     /// Reads `-o`.
     ///
     /// # Errors
-    /// For formats that kubectl or podlab does not know, and templates that are none.
-    pub fn of(flags: &Flags) -> Result<Self, Failure> {
+    /// For unknown or unsupported formats and invalid templates.
+    pub fn from_flags(flags: &Flags) -> Result<Self, Failure> {
         let Some(text) = flags.text("output") else { return Ok(Self::Human) };
         let (name, argument) = text.split_once('=').map_or((text, None), |(name, rest)| (name, Some(rest)));
-        let wrong = |error: &dyn std::fmt::Display| Failure::text_of(error.to_string());
+        let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
         let template = || {
-            let missing = || Failure::text_of("template format specified but no template given");
+            let missing = || Failure::client("template format specified but no template given");
             let argument = argument.or_else(|| flags.text("template")).filter(|text| !text.is_empty());
-            Template::parse(argument.ok_or_else(missing)?).map_err(|error| wrong(&error))
+            Template::parse(argument.ok_or_else(missing)?).map_err(|error| to_failure(&error))
         };
         Ok(match name {
             "" => Self::Human,
@@ -57,9 +51,9 @@ impl Format {
             "jsonpath" => Self::JsonPath(template()?),
             "jsonpath-as-json" => Self::JsonPathAsJson(template()?),
             "custom-columns" => {
-                let missing = || Failure::text_of("custom-columns format specified but no custom columns given");
+                let missing = || Failure::client("custom-columns format specified but no custom columns given");
                 let spec = argument.filter(|spec| !spec.is_empty()).ok_or_else(missing)?;
-                Self::Columns(CustomColumns::parse(spec).map_err(|error| wrong(&error))?)
+                Self::CustomColumns(CustomColumns::parse(spec).map_err(|error| to_failure(&error))?)
             }
             "go-template"
             | "go-template-file"
@@ -69,7 +63,7 @@ impl Format {
             | "custom-columns-file"
             | "kyaml" => return Err(Failure::not_modelled(&format!("-o {name}"))),
             _ => {
-                return Err(Failure::text_of(format!(
+                return Err(Failure::client(format!(
                     "unable to match a printer suitable for the output format {text:?}, allowed formats are: \
                      custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,\
                      jsonpath-file,kyaml,name,template,templatefile,wide,yaml"
@@ -78,41 +72,35 @@ impl Format {
         })
     }
 
-    /// Whether it is made for people.
     #[must_use]
     pub fn is_human(&self) -> bool {
         matches!(self, Self::Human | Self::Wide)
     }
 }
 
-/// Whether a change is only tried.
+/// The value of `--dry-run`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DryRun {
-    /// It is made.
     None,
-    /// kubectl stops before it asks the server.
+    /// The request is not sent.
     Client,
-    /// The server stops before it stores.
+    /// The server processes the request but stores nothing.
     Server,
 }
 
 impl DryRun {
-    /// Reads `--dry-run`.
-    ///
-    /// # Errors
-    /// When it says something else than kubectl knows.
-    pub fn of(flags: &Flags) -> Result<Self, Failure> {
+    pub fn from_flags(flags: &Flags) -> Result<Self, Failure> {
         match flags.text("dry-run").unwrap_or("none") {
             "none" | "false" => Ok(Self::None),
             "client" | "unchanged" | "true" => Ok(Self::Client),
             "server" => Ok(Self::Server),
-            other => Err(Failure::text_of(format!(
+            other => Err(Failure::client(format!(
                 "Invalid dry-run value ({other}). Must be \"none\", \"server\", or \"client\"."
             ))),
         }
     }
 
-    /// What is added to the line that tells of the change.
+    /// The suffix of a line such as `pod/web created`.
     #[must_use]
     pub fn suffix(self) -> &'static str {
         match self {
@@ -124,33 +112,27 @@ impl DryRun {
 }
 
 /// Prints an object that a verb has changed: the line `pod/web created`, or what `-o` asks for.
-///
-/// # Errors
-/// When a template does not fit.
-pub fn changed(
+pub fn print_changed(
     session: &mut Session<'_>,
     format: &Format,
     kind: Kind,
     value: &Value,
-    done: &str,
+    operation: &str,
     dry_run: DryRun,
 ) -> Result<(), Failure> {
     let name = value.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
     match format {
         Format::Human | Format::Wide => {
-            session.line(&format!("{}/{name} {done}{}", kind.qualified_singular(), dry_run.suffix()));
+            session.line(&format!("{}/{name} {operation}{}", kind.qualified_singular(), dry_run.suffix()));
             Ok(())
         }
         _ => print(session, format, kind, value),
     }
 }
 
-/// Prints one object, or a list, in a format for programs.
-///
-/// # Errors
-/// When a template does not fit.
+/// Prints an object or a list in a machine-readable format.
 pub fn print(session: &mut Session<'_>, format: &Format, kind: Kind, value: &Value) -> Result<(), Failure> {
-    let wrong = |error: &dyn std::fmt::Display| Failure::text_of(error.to_string());
+    let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
     match format {
         Format::Human | Format::Wide => {}
         Format::Yaml => session.out(&yaml::write(value)),
@@ -168,19 +150,21 @@ pub fn print(session: &mut Session<'_>, format: &Format, kind: Kind, value: &Val
                 }
             }
         }
-        Format::JsonPath(template) => session.out(&template.print(value).map_err(|error| wrong(&error))?),
-        Format::JsonPathAsJson(template) => session.out(&template.print_json(value).map_err(|error| wrong(&error))?),
-        Format::Columns(columns) => {
+        Format::JsonPath(template) => session.out(&template.print(value).map_err(|error| to_failure(&error))?),
+        Format::JsonPathAsJson(template) => {
+            session.out(&template.print_json(value).map_err(|error| to_failure(&error))?)
+        }
+        Format::CustomColumns(columns) => {
             let mut table = TableWriter::new();
             let headers: Vec<String> = columns.headers().map(str::to_owned).collect();
             let mut rows = vec![headers];
             match value.get("items").and_then(Value::as_array) {
                 Some(items) => {
                     for item in items {
-                        rows.push(columns.cells(item).map_err(|error| wrong(&error))?);
+                        rows.push(columns.cells(item).map_err(|error| to_failure(&error))?);
                     }
                 }
-                None => rows.push(columns.cells(value).map_err(|error| wrong(&error))?),
+                None => rows.push(columns.cells(value).map_err(|error| to_failure(&error))?),
             }
             session.out(&table.rows(&rows));
         }
@@ -188,22 +172,18 @@ pub fn print(session: &mut Session<'_>, format: &Format, kind: Kind, value: &Val
     Ok(())
 }
 
-/// Prints custom columns without their headers.
-///
-/// # Errors
-/// When a column does not fit.
-pub fn columns_without_headers(
+pub fn print_columns_without_headers(
     session: &mut Session<'_>,
     columns: &CustomColumns,
     items: &[Value],
 ) -> Result<(), Failure> {
-    let cells = |item| columns.cells(item).map_err(|error| Failure::text_of(error.to_string()));
+    let cells = |item| columns.cells(item).map_err(|error| Failure::client(error.to_string()));
     let rows = items.iter().map(cells).collect::<Result<Vec<_>, _>>()?;
     session.out(&TableWriter::new().rows(&rows));
     Ok(())
 }
 
-/// The kind that an object says it is.
+/// The kind named by the object's `apiVersion` and `kind`.
 #[must_use]
 pub fn kind_of(value: &Value) -> Option<Kind> {
     Kind::from_gvk(value.get("apiVersion")?.as_str()?, value.get("kind")?.as_str()?)

@@ -1,4 +1,4 @@
-//! Which objects a command line means: `pods`, `pod web db`, `deploy/web svc/web`, `pods,svc -l app=web`, `-f file`.
+//! Resolves resource arguments to objects: `pods`, `pod web db`, `deploy/web svc/web`, `pods,svc -l app=web`, `-f file`.
 //!
 //! Source: `cli-runtime/pkg/resource/builder.go`.
 
@@ -12,36 +12,32 @@ use super::flags::Flags;
 use super::manifests::{self, Manifest};
 use super::session::Session;
 
-/// Kinds that Kubernetes has and podlab has not, so that a learner is told which of the two is missing.
+/// Kubernetes kinds that podlab lacks, so that the error can tell them from kinds that do not exist.
 const NOT_MODELLED: [(&str, &str); 3] =
     [("cs", "componentstatuses"), ("componentstatus", "componentstatuses"), ("binding", "bindings")];
 
-/// What a command line means.
+/// The objects that a command line selects.
 #[derive(Clone, Debug)]
 pub enum Selection {
     /// These objects, by name; the flag says whether exactly one was meant.
     Named(Vec<ObjectKey>, bool),
-    /// All objects of these kinds that the selectors leave.
+    /// All objects of these kinds that match the selectors.
     Kinds(Vec<Kind>),
-    /// The objects of these manifests, and what went wrong with others.
+    /// The valid manifests, and the errors of the invalid ones.
     Files(Vec<Manifest>, Vec<Failure>),
 }
 
-/// An object that was found, and the file that named it.
 #[derive(Clone, Debug)]
-pub struct Found {
-    /// The object.
+pub struct FetchedObject {
     pub object: Object,
-    /// The file; empty if none.
+    /// The file that named the object; empty if none did.
     pub source: String,
 }
 
-/// What was found.
 #[derive(Clone, Debug, Default)]
-pub struct FoundAll {
+pub struct FetchResult {
     /// The objects, in the order in which they were named.
-    pub items: Vec<Found>,
-    /// What was refused.
+    pub items: Vec<FetchedObject>,
     pub failures: Vec<Failure>,
     /// The kinds of lists that were read, also when they were empty.
     pub kinds: Vec<Kind>,
@@ -51,40 +47,33 @@ pub struct FoundAll {
     pub is_single: bool,
 }
 
-/// The kind that a word names.
-///
-/// # Errors
-/// When the server has no such kind.
-pub fn kind(word: &str) -> Result<Kind, Failure> {
+pub fn builtin_kind(word: &str) -> Result<Kind, Failure> {
     Kind::from_word(word).ok_or_else(|| {
-        // Version and group are not told.
+        // The message omits version and group.
         let name = word.split('.').next().unwrap_or(word);
         let missing = format!("the server doesn't have a resource type {name:?}");
         let lower = word.to_lowercase();
         let known = NOT_MODELLED.iter().find(|(short, plural)| lower == *short || lower == *plural);
-        Failure::text_of(match known {
+        Failure::client(match known {
             Some((_, plural)) => format!("{missing}\n({plural} exist in Kubernetes; podlab does not model them)"),
             None => missing,
         })
     })
 }
 
-/// The kind that a word names, be it built in or declared by a definition.
-///
-/// # Errors
-/// When the server has no such kind.
-pub fn any_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
-    kind(word).or_else(|missing| {
+/// Resolves a resource name to a built-in or custom kind.
+pub fn resolve_kind(session: &mut Session<'_>, word: &str) -> Result<Kind, Failure> {
+    builtin_kind(word).or_else(|missing| {
         let custom = session.custom_kinds()?;
-        custom.into_iter().find(|kind| kind.info().answers_to(word)).ok_or(missing)
+        custom.into_iter().find(|kind| kind.info().matches_resource_arg(word)).ok_or(missing)
     })
 }
 
-/// The kinds of a list of words: `pods,svc`, `all`.
-fn kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Failure> {
+/// Resolves a comma-separated list such as `pods,svc` or `all`.
+fn resolve_kinds(session: &mut Session<'_>, list: &str) -> Result<Vec<Kind>, Failure> {
     let mut kinds = Vec::new();
     for word in list.split(',').filter(|word| !word.is_empty()) {
-        let found = if word == "all" { category_all() } else { vec![any_kind(session, word)?] };
+        let found = if word == "all" { category_all() } else { vec![resolve_kind(session, word)?] };
         kinds.extend(found.into_iter().filter(|found| !kinds.contains(found)).collect::<Vec<_>>());
     }
     Ok(kinds)
@@ -97,20 +86,17 @@ fn category_all() -> Vec<Kind> {
     kinds
 }
 
-/// Reads what `args` and the flags mean. Without names or selectors, all objects of a kind are meant if `whole_kinds`.
-///
-/// # Errors
-/// In kubectl's words.
+/// Parses `args` and the flags into a selection. With `whole_kinds`, a kind without names or selectors selects all its objects.
 pub fn select(
     session: &mut Session<'_>,
     flags: &Flags,
     args: &[String],
     whole_kinds: bool,
 ) -> Result<Selection, Failure> {
-    let selects = flags.has("selector") || flags.has("field-selector") || flags.yes("all");
-    if manifests::are_named(flags) {
+    let has_selector = flags.has("selector") || flags.has("field-selector") || flags.is_true("all");
+    if manifests::has_file_flags(flags) {
         if !args.is_empty() {
-            return Err(Failure::text_of(
+            return Err(Failure::client(
                 "when paths, URLs, or stdin is provided as input, you may not specify a resource by arguments as well",
             ));
         }
@@ -118,20 +104,20 @@ pub fn select(
         return Ok(Selection::Files(manifests, failures));
     }
     if args.iter().any(|word| word.contains('/')) {
-        return pairs(session, flags, args, selects);
+        return select_type_name_pairs(session, flags, args, has_selector);
     }
-    let Some((types, names)) = args.split_first() else { return Err(nothing_named()) };
-    let kinds = kinds(session, types)?;
+    let Some((types, names)) = args.split_first() else { return Err(no_resources_error()) };
+    let kinds = resolve_kinds(session, types)?;
     if kinds.is_empty() {
-        return Err(nothing_named());
+        return Err(no_resources_error());
     }
-    if !names.is_empty() && selects {
-        return Err(Failure::text_of("name cannot be provided when a selector is specified"));
+    if !names.is_empty() && has_selector {
+        return Err(Failure::client("name cannot be provided when a selector is specified"));
     }
     if names.is_empty() {
-        return match selects || whole_kinds {
+        return match has_selector || whole_kinds {
             true => Ok(Selection::Kinds(kinds)),
-            false => Err(Failure::text_of("resource(s) were provided, but no name was specified")),
+            false => Err(Failure::client("resource(s) were provided, but no name was specified")),
         };
     }
     let mut keys = Vec::new();
@@ -145,9 +131,14 @@ pub fn select(
 }
 
 /// `deploy/web svc/web`.
-fn pairs(session: &mut Session<'_>, flags: &Flags, args: &[String], selects: bool) -> Result<Selection, Failure> {
+fn select_type_name_pairs(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    args: &[String],
+    has_selector: bool,
+) -> Result<Selection, Failure> {
     if !args.iter().all(|word| word.contains('/')) {
-        return Err(Failure::text_of(
+        return Err(Failure::client(
             "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form \
              (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'",
         ));
@@ -156,16 +147,16 @@ fn pairs(session: &mut Session<'_>, flags: &Flags, args: &[String], selects: boo
     for word in args {
         let (type_, name) = word.split_once('/').unwrap_or_default();
         if name.contains('/') {
-            return Err(Failure::text_of("arguments in resource/name form may not have more than one slash"));
+            return Err(Failure::client("arguments in resource/name form may not have more than one slash"));
         }
         if type_.is_empty() || name.is_empty() || type_.contains(',') {
-            return Err(Failure::text_of("arguments in resource/name form must have a single resource and name"));
+            return Err(Failure::client("arguments in resource/name form must have a single resource and name"));
         }
-        let kind = any_kind(session, type_)?;
+        let kind = resolve_kind(session, type_)?;
         keys.push(key(session, flags, kind, name)?);
     }
-    if selects {
-        return Err(Failure::text_of("selectors and the all flag cannot be used when passing resource/name arguments"));
+    if has_selector {
+        return Err(Failure::client("selectors and the all flag cannot be used when passing resource/name arguments"));
     }
     let is_single = keys.len() == 1;
     Ok(Selection::Named(keys, is_single))
@@ -175,14 +166,14 @@ fn key(session: &Session<'_>, flags: &Flags, kind: Kind, name: &str) -> Result<O
     if !kind.is_namespaced() {
         return Ok(ObjectKey::new(kind, "", name));
     }
-    if flags.yes("all-namespaces") {
-        return Err(Failure::text_of("a resource cannot be retrieved by name across all namespaces"));
+    if flags.is_true("all-namespaces") {
+        return Err(Failure::client("a resource cannot be retrieved by name across all namespaces"));
     }
     Ok(ObjectKey::new(kind, session.namespace(), name))
 }
 
-fn nothing_named() -> Failure {
-    Failure::text_of(
+fn no_resources_error() -> Failure {
+    Failure::client(
         "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   \
          '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'",
     )
@@ -191,28 +182,25 @@ fn nothing_named() -> Failure {
 /// The namespace in which lists of `kind` are read.
 #[must_use]
 pub fn list_namespace(session: &Session<'_>, flags: &Flags, kind: Kind) -> Arc<str> {
-    let everywhere = flags.yes("all-namespaces") || !kind.is_namespaced();
+    let everywhere = flags.is_true("all-namespaces") || !kind.is_namespaced();
     if everywhere { "".into() } else { session.namespace() }
 }
 
-/// Reads what a selection means. What is refused does not keep the rest from being read.
-///
-/// # Errors
-/// [`Failure::Suspended`] while answers are missing.
-pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Result<FoundAll, Failure> {
-    let mut all = FoundAll::default();
+/// Fetches the selected objects, continuing after errors.
+pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Result<FetchResult, Failure> {
+    let mut all = FetchResult::default();
     match selection {
         Selection::Named(keys, is_single) => {
             all.is_single = is_single;
             for key in keys {
-                take(&mut all, session.get(&key), "")?;
+                push_result(&mut all, session.get(&key), "")?;
             }
         }
         Selection::Files(manifests, failures) => {
             all.is_single = manifests.len() == 1;
             for manifest in manifests {
                 let key = ObjectKey::new(manifest.kind, manifest.namespace, manifest.name);
-                take(&mut all, session.get(&key), &manifest.source)?;
+                push_result(&mut all, session.get(&key), &manifest.source)?;
             }
             all.failures.extend(failures);
         }
@@ -222,7 +210,7 @@ pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> 
                 match list(session, flags, kind) {
                     Ok(list) => {
                         all.revision = list.revision;
-                        let found = |object| Found { object, source: String::new() };
+                        let found = |object| FetchedObject { object, source: String::new() };
                         all.items.extend(list.items.into_iter().map(found));
                     }
                     Err(Failure::Suspended) => return Err(Failure::Suspended),
@@ -231,25 +219,25 @@ pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> 
             }
         }
     }
-    if flags.yes("ignore-not-found") {
+    if flags.is_true("ignore-not-found") {
         all.failures.retain(|failure| !failure.is(Reason::NotFound));
     }
     Ok(all)
 }
 
-fn take(all: &mut FoundAll, result: Result<Object, Failure>, source: &str) -> Result<(), Failure> {
+fn push_result(all: &mut FetchResult, result: Result<Object, Failure>, source: &str) -> Result<(), Failure> {
     match result {
-        Ok(object) => all.items.push(Found { object, source: source.to_owned() }),
+        Ok(object) => all.items.push(FetchedObject { object, source: source.to_owned() }),
         Err(Failure::Suspended) => return Err(Failure::Suspended),
         Err(failure) => all.failures.push(failure),
     }
     Ok(())
 }
 
-/// Reads the list of one kind that the selectors leave.
+/// Lists the objects of one kind that match the selectors.
 ///
 /// # Errors
-/// The server's, with the selectors in front when it is they that are wrong.
+/// The server's error; `BadRequest` and `NotFound` are prefixed with the selectors.
 pub fn list(session: &mut Session<'_>, flags: &Flags, kind: Kind) -> Result<podlab_apiserver::List, Failure> {
     let namespace = list_namespace(session, flags, kind);
     let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
@@ -259,7 +247,7 @@ pub fn list(session: &mut Session<'_>, flags: &Flags, kind: Kind) -> Result<podl
         }
         let info = kind.info();
         let resource = format!("{}/{}, Resource={}", info.group, info.version, info.plural);
-        failure.while_doing(&format!(
+        failure.with_context(&format!(
             "Unable to find {resource:?} that match label selector {labels:?}, field selector {fields:?}"
         ))
     })

@@ -1,4 +1,5 @@
-//! What a verb works with: the API, time, the editor and the screen, each answered from the record or awaited.
+//! A verb's access to the API, timers, the editor and the terminal. Each call is answered from the journal or suspends the
+//! verb.
 
 use std::sync::Arc;
 
@@ -10,14 +11,14 @@ use podlab_model::{Kind, Object, ObjectKey, Resource, metrics};
 
 use super::failure::Failure;
 use super::invocation::{Defaults, Step, StreamName, Workspace};
-use super::record::{Arrival, Checkpoint, Entry, Handle, Record};
+use super::journal::{Arrival, Checkpoint, Entry, Handle, Journal};
 
-/// The program's name for itself in requests: its field manager.
-const AGENT: &str = "kubectl";
+/// The user agent, which is also the field manager.
+const USER_AGENT: &str = "kubectl";
 
-/// One run of a verb over its record.
+/// One run of a verb over its journal. Methods that wait return [`Failure::Suspended`] until the reply has arrived.
 pub struct Session<'r> {
-    record: &'r mut Record,
+    journal: &'r mut Journal,
     workspace: &'r Workspace,
     defaults: &'r Defaults,
     cursor: usize,
@@ -27,15 +28,15 @@ pub struct Session<'r> {
     impersonated: Option<Arc<User>>,
     steps: Vec<Step>,
     loop_start: usize,
-    /// Whether objects are asked for with their managed fields.
+    /// Whether requests ask for `managedFields`.
     managed_fields: bool,
 }
 
 impl<'r> Session<'r> {
-    pub(super) fn new(record: &'r mut Record, workspace: &'r Workspace, defaults: &'r Defaults) -> Self {
-        let (now, namespace) = (record.started, Arc::clone(&defaults.namespace));
+    pub(super) fn new(journal: &'r mut Journal, workspace: &'r Workspace, defaults: &'r Defaults) -> Self {
+        let (now, namespace) = (journal.started, Arc::clone(&defaults.namespace));
         Self {
-            record,
+            journal,
             workspace,
             defaults,
             cursor: 0,
@@ -53,19 +54,17 @@ impl<'r> Session<'r> {
         self.steps
     }
 
-    /// The instant of the last thing that happened to the program.
+    /// The time of the last reply consumed.
     #[must_use]
     pub fn now(&self) -> SimTime {
         self.now
     }
 
-    /// The files at hand.
     #[must_use]
     pub fn workspace(&self) -> &'r Workspace {
         self.workspace
     }
 
-    /// The configuration.
     #[must_use]
     pub fn defaults(&self) -> &'r Defaults {
         self.defaults
@@ -77,12 +76,12 @@ impl<'r> Session<'r> {
         Arc::clone(&self.namespace)
     }
 
-    /// Works in another namespace, as after `-n`.
+    /// Overrides the namespace (`-n`).
     pub fn set_namespace(&mut self, namespace: &str) {
         self.namespace = namespace.into();
     }
 
-    /// Makes every request as another user, as after `--as`; as oneself when it has no name.
+    /// Impersonates `user` in every request (`--as`), unless the name is empty.
     pub fn set_impersonated(&mut self, user: User) {
         self.impersonated = (!user.name.is_empty()).then(|| Arc::new(user));
     }
@@ -117,8 +116,8 @@ impl<'r> Session<'r> {
             return;
         }
         self.printed += 1;
-        if self.printed > self.record.printed {
-            self.record.printed = self.printed;
+        if self.printed > self.journal.printed {
+            self.journal.printed = self.printed;
             self.emit(Step::Output { stream, text: text.to_owned() });
         }
     }
@@ -127,30 +126,30 @@ impl<'r> Session<'r> {
         self.steps.push(step);
     }
 
-    /// Asks for something once; every later run gets the same handle.
-    fn ask(&mut self, step: impl FnOnce(u64) -> Step) -> Handle {
-        if let Some(Entry::Asked(id)) = self.record.entries.get(self.cursor) {
+    /// Emits the step on the first run only; every replay gets the same handle.
+    fn issue(&mut self, step: impl FnOnce(u64) -> Step) -> Handle {
+        if let Some(Entry::Issued(id)) = self.journal.entries.get(self.cursor) {
             self.cursor += 1;
             return Handle(*id);
         }
-        self.record.next_id += 1;
-        let id = self.record.next_id;
-        self.record.entries.push(Entry::Asked(id));
+        self.journal.next_id += 1;
+        let id = self.journal.next_id;
+        self.journal.entries.push(Entry::Issued(id));
         self.cursor += 1;
         let step = step(id);
         self.emit(step);
         Handle(id)
     }
 
-    /// From now on objects are asked for with their managed fields.
+    /// Makes later requests ask for `managedFields`.
     pub fn show_managed_fields(&mut self) {
         self.managed_fields = true;
     }
 
-    /// A request in the user's name.
+    /// Builds a request with the user's identity.
     #[must_use]
     pub fn request(&self, verb: Verb, kind: Kind, namespace: &str) -> Request {
-        let mut request = Request::new(&self.defaults.user, &AGENT.into(), verb, kind, namespace);
+        let mut request = Request::new(&self.defaults.user, &USER_AGENT.into(), verb, kind, namespace);
         request.options.managed_fields = self.managed_fields;
         request.impersonate.clone_from(&self.impersonated);
         request
@@ -159,68 +158,61 @@ impl<'r> Session<'r> {
     /// Sends a request without waiting for its answer.
     pub fn send(&mut self, request: Request) -> Handle {
         let is_stream = request.verb == Verb::Watch || request.subresource.is_stream();
-        let handle = self.ask(|id| Step::Request { id, request: Box::new(request) });
+        let handle = self.issue(|id| Step::Request { id, request: Box::new(request) });
         // Only a request that has just gone out can have opened a stream.
         if is_stream && self.steps.iter().any(|step| matches!(step, Step::Request { id, .. } if *id == handle.0)) {
-            self.record.streams.insert(handle.0);
+            self.journal.streams.insert(handle.0);
         }
         handle
     }
 
-    /// A timer.
     pub fn timer(&mut self, after: SimDuration) -> Handle {
-        self.ask(|id| Step::Timer { id, after })
+        self.issue(|id| Step::Timer { id, after })
     }
 
-    /// A timer that may never run out.
+    /// Starts a timer if there is a timeout.
     pub fn deadline(&mut self, after: Option<SimDuration>) -> Option<Handle> {
         after.map(|after| self.timer(after))
     }
 
-    /// The next thing that arrives for one of `handles`.
-    ///
-    /// # Errors
-    /// [`Failure::Suspended`] until it has arrived.
+    /// Waits for the next reply to one of `handles`.
     pub fn next(&mut self, handles: &[Handle]) -> Result<(Handle, Arc<Arrival>), Failure> {
-        if self.cursor == self.record.entries.len() {
+        if self.cursor == self.journal.entries.len() {
             let wanted = |id: u64| handles.contains(&Handle(id));
-            let place = self.record.inbox.iter().position(|&(id, ..)| wanted(id)).ok_or(Failure::Suspended)?;
-            let (id, arrival, at) = self.record.inbox.remove(place).ok_or(Failure::Suspended)?;
-            self.record.entries.push(Entry::Taken(id, arrival, at));
+            let index = self.journal.inbox.iter().position(|&(id, ..)| wanted(id)).ok_or(Failure::Suspended)?;
+            let (id, arrival, at) = self.journal.inbox.remove(index).ok_or(Failure::Suspended)?;
+            self.journal.entries.push(Entry::Received(id, arrival, at));
         }
-        match self.record.entries.get(self.cursor) {
-            Some(Entry::Taken(id, arrival, at)) => {
+        match self.journal.entries.get(self.cursor) {
+            Some(Entry::Received(id, arrival, at)) => {
                 let taken = (Handle(*id), Arc::clone(arrival));
                 self.now = *at;
                 self.cursor += 1;
                 Ok(taken)
             }
-            _ => Err(Failure::text_of("kubectl lost its place in its record")),
+            _ => Err(Failure::client("kubectl lost its place in its record")),
         }
     }
 
-    /// Takes up a loop where [`Session::save`] left it, if it has been there. To be called where the loop begins.
-    pub fn restore<S: Clone + Send + Sync + 'static>(&mut self) -> Option<S> {
+    /// Returns the state stored by [`Session::save_checkpoint`], if any. Call it right before the loop.
+    pub fn restore_checkpoint<S: Clone + Send + Sync + 'static>(&mut self) -> Option<S> {
         self.loop_start = self.cursor;
-        let known = self.record.checkpoints.get(&self.cursor)?;
-        let state = known.state.downcast_ref::<S>().cloned()?;
-        (self.printed, self.now) = (known.printed, known.now);
+        let checkpoint = self.journal.checkpoints.get(&self.cursor)?;
+        let state = checkpoint.state.downcast_ref::<S>().cloned()?;
+        (self.printed, self.now) = (checkpoint.printed, checkpoint.now);
         Some(state)
     }
 
-    /// Forgets what the loop has taken since [`Session::restore`] in favour of `state`, so that long watches stay cheap.
-    /// Nothing may have been asked for since then.
-    pub fn save<S: Clone + Send + Sync + 'static>(&mut self, state: &S) {
+    /// Replaces the journal entries since [`Session::restore_checkpoint`] with `state`, so that long watches stay cheap to
+    /// replay. No step may have been issued in between.
+    pub fn save_checkpoint<S: Clone + Send + Sync + 'static>(&mut self, state: &S) {
         let checkpoint = Checkpoint { printed: self.printed, now: self.now, state: Arc::new(state.clone()) };
         self.cursor = self.loop_start;
-        self.record.entries.truncate(self.cursor);
-        self.record.checkpoints.insert(self.cursor, checkpoint);
+        self.journal.entries.truncate(self.cursor);
+        self.journal.checkpoints.insert(self.cursor, checkpoint);
     }
 
-    /// The outcome of a request that was sent.
-    ///
-    /// # Errors
-    /// [`Failure::Suspended`] until it has come; the Status if the request was refused.
+    /// Waits for the response to a request and prints its warnings.
     pub fn outcome(&mut self, handle: Handle) -> Result<Response, Failure> {
         let (_, arrival) = self.next(&[handle])?;
         match &*arrival {
@@ -234,87 +226,65 @@ impl<'r> Session<'r> {
                 for warning in &status.warnings {
                     self.warn(warning);
                 }
-                Err(Failure::status(status))
+                Err(Failure::from_status(status))
             }
-            _ => Err(Failure::text_of("the server answered with something else than an outcome")),
+            _ => Err(Failure::client("the server answered with something else than an outcome")),
         }
     }
 
     /// Sends a request and waits for its outcome.
-    ///
-    /// # Errors
-    /// As [`Session::outcome`].
     pub fn call(&mut self, request: Request) -> Result<Response, Failure> {
         let handle = self.send(request);
         self.outcome(handle)
     }
 
-    /// Waits.
-    ///
-    /// # Errors
-    /// [`Failure::Suspended`] until the time is over.
-    pub fn sleep(&mut self, span: SimDuration) -> Result<(), Failure> {
-        let timer = self.timer(span);
+    pub fn sleep(&mut self, duration: SimDuration) -> Result<(), Failure> {
+        let timer = self.timer(duration);
         self.next(&[timer]).map(|_| ())
     }
 
-    /// Lets a person change a text; `None` if it was not saved.
-    ///
-    /// # Errors
-    /// [`Failure::Suspended`] until the editor is closed.
+    /// Opens `text` in the editor; `None` if it was not saved.
     pub fn edit(&mut self, text: &str) -> Result<Option<String>, Failure> {
-        let asked = matches!(self.record.entries.get(self.cursor), Some(Entry::Asked(_)));
-        if asked {
+        let is_issued = matches!(self.journal.entries.get(self.cursor), Some(Entry::Issued(_)));
+        if is_issued {
             self.cursor += 1;
         } else {
-            self.record.entries.push(Entry::Asked(Record::EDITOR));
+            self.journal.entries.push(Entry::Issued(Journal::EDITOR_ID));
             self.cursor += 1;
             self.emit(Step::Edit { text: text.to_owned() });
         }
-        let (_, arrival) = self.next(&[Handle(Record::EDITOR)])?;
+        let (_, arrival) = self.next(&[Handle(Journal::EDITOR_ID)])?;
         match &*arrival {
             Arrival::Edited(text) => Ok(text.clone()),
             _ => Ok(None),
         }
     }
 
-    /// Writes a file of the learner's.
+    /// Writes a file into the user's workspace.
     pub fn write_file(&mut self, file: &str, text: &str) {
-        self.ask(|_| Step::Write { file: file.to_owned(), text: text.to_owned() });
+        self.issue(|_| Step::Write { file: file.to_owned(), text: text.to_owned() });
     }
 
-    /// Gives the current context another namespace.
-    pub fn keep_namespace(&mut self, namespace: &str) {
-        self.ask(|_| Step::Namespace(namespace.into()));
+    pub fn set_context_namespace(&mut self, namespace: &str) {
+        self.issue(|_| Step::Namespace(namespace.into()));
     }
 
-    /// Reads an object.
-    ///
-    /// # Errors
-    /// As [`Session::call`].
     pub fn get(&mut self, key: &ObjectKey) -> Result<Object, Failure> {
         let request = self.request(Verb::Get, key.kind, &key.namespace).named(Arc::clone(&key.name));
-        object_of(self.call(request)?)
+        into_object(self.call(request)?)
     }
 
-    /// Reads a list.
-    ///
-    /// # Errors
-    /// As [`Session::call`].
     pub fn list(&mut self, kind: Kind, namespace: &str, labels: &str, fields: &str) -> Result<List, Failure> {
         let mut request = self.request(Verb::List, kind, namespace);
         request.options.label_selector = (!labels.is_empty()).then(|| labels.into());
         request.options.field_selector = (!fields.is_empty()).then(|| fields.into());
         match self.call(request)?.payload {
             Payload::List(list) => Ok(list),
-            _ => Err(Failure::text_of("the server answered a list with something else")),
+            _ => Err(Failure::client("the server answered a list with something else")),
         }
     }
 
-    /// The kinds that definitions declare in the cluster, as discovery tells them.
-    ///
-    /// # Errors
-    /// [`Failure::Suspended`] while the answer is missing.
+    /// Discovers the kinds of established CRDs and of the metrics API.
     pub fn custom_kinds(&mut self) -> Result<Vec<Kind>, Failure> {
         let definitions = match self.list(Kind::CustomResourceDefinition, "", "", "") {
             Ok(list) => list.items,
@@ -331,9 +301,6 @@ impl<'r> Session<'r> {
     }
 
     /// Whether the cluster announces `metrics.k8s.io`.
-    ///
-    /// # Errors
-    /// [`Failure::Suspended`] while the answer is missing.
     pub fn has_metrics(&mut self) -> Result<bool, Failure> {
         match self.get(&ObjectKey::new(Kind::APIService, "", metrics::API_SERVICE)) {
             Err(Failure::Suspended) => Err(Failure::Suspended),
@@ -341,10 +308,7 @@ impl<'r> Session<'r> {
         }
     }
 
-    /// Opens a watch from `revision` on, or from the present state when it is `None`, which begins with what there is.
-    ///
-    /// # Errors
-    /// As [`Session::call`].
+    /// Opens a watch from `revision`. With `None`, the watch starts with the existing objects.
     pub fn watch(
         &mut self,
         kind: Kind,
@@ -361,31 +325,24 @@ impl<'r> Session<'r> {
         Ok(handle)
     }
 
-    /// A watch or stream is wanted no more.
+    /// Closes a watch or stream.
     pub fn cancel(&mut self, handle: Handle) {
-        if self.record.streams.remove(&handle.0) {
+        if self.journal.streams.remove(&handle.0) {
             self.emit(Step::Cancel { id: handle.0 });
         }
     }
 
     /// Sends `body` to an object.
-    ///
-    /// # Errors
-    /// As [`Session::call`].
-    pub fn write(&mut self, verb: Verb, key: &ObjectKey, body: Body, is_dry: bool) -> Result<Response, Failure> {
+    pub fn write(&mut self, verb: Verb, key: &ObjectKey, body: Body, is_dry_run: bool) -> Result<Response, Failure> {
         let mut request = self.request(verb, key.kind, &key.namespace).named(Arc::clone(&key.name)).body(body);
-        request.options.dry_run = is_dry;
+        request.options.dry_run = is_dry_run;
         self.call(request)
     }
 }
 
-/// The object that an answer carries.
-///
-/// # Errors
-/// When it carries something else.
-pub fn object_of(response: Response) -> Result<Object, Failure> {
+pub fn into_object(response: Response) -> Result<Object, Failure> {
     match response.payload {
         Payload::Object(object) => Ok(object),
-        _ => Err(Failure::text_of("the server answered with something else than an object")),
+        _ => Err(Failure::client("the server answered with something else than an object")),
     }
 }

@@ -1,9 +1,8 @@
-//! A line as a shell cuts it into words.
+//! Shell-style splitting of a command line into words.
 
 use super::failure::Failure;
 
-/// Why a line is no command.
-const ONE_COMMAND: &str = "podlab runs one kubectl command at a time: pipes, `;`, `&`, redirections and `$(...)` belong to a \
+const NEEDS_SHELL_MESSAGE: &str = "podlab runs one kubectl command at a time: pipes, `;`, `&`, redirections and `$(...)` belong to a \
                            shell";
 
 /// The words of a line; a leading `kubectl` or `k` is dropped.
@@ -13,19 +12,19 @@ const ONE_COMMAND: &str = "podlab runs one kubectl command at a time: pipes, `;`
 pub fn split(line: &str) -> Result<Vec<String>, Failure> {
     let mut words = Vec::new();
     let mut word: Option<String> = None;
-    let mut letters = line.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\'' | '"' => quoted(letter, &mut letters, word.get_or_insert_default())?,
-            '\\' => match letters.next() {
+    let mut chars = line.chars().peekable();
+    while let Some(ch) = chars.next() {
+        match ch {
+            '\'' | '"' => read_quoted(ch, &mut chars, word.get_or_insert_default())?,
+            '\\' => match chars.next() {
                 Some('\n') | None => {}
                 Some(next) => word.get_or_insert_default().push(next),
             },
-            '|' | ';' | '&' | '>' | '<' | '`' => return Err(Failure::text_of(ONE_COMMAND)),
-            '$' if letters.peek() == Some(&'(') => return Err(Failure::text_of(ONE_COMMAND)),
+            '|' | ';' | '&' | '>' | '<' | '`' => return Err(Failure::client(NEEDS_SHELL_MESSAGE)),
+            '$' if chars.peek() == Some(&'(') => return Err(Failure::client(NEEDS_SHELL_MESSAGE)),
             '#' if word.is_none() => break,
-            _ if letter.is_whitespace() => words.extend(word.take()),
-            _ => word.get_or_insert_default().push(letter),
+            _ if ch.is_whitespace() => words.extend(word.take()),
+            _ => word.get_or_insert_default().push(ch),
         }
     }
     words.extend(word);
@@ -35,26 +34,25 @@ pub fn split(line: &str) -> Result<Vec<String>, Failure> {
     Ok(words)
 }
 
-/// The commands of a text, as a shell takes them that was given several lines: a break ends a command, unless it stands in quotes or
-/// behind a backslash.
+/// Splits a multi-line text into commands as a shell does: at every newline that is neither quoted nor escaped.
 #[must_use]
 pub fn commands(text: &str) -> Vec<String> {
     let (mut commands, mut command, mut quote) = (Vec::new(), String::new(), None);
-    let mut letters = text.chars();
-    while let Some(letter) = letters.next() {
-        match letter {
+    let mut chars = text.chars();
+    while let Some(ch) = chars.next() {
+        match ch {
             '\n' if quote.is_none() => commands.push(std::mem::take(&mut command)),
             '\\' if quote != Some('\'') => {
-                command.push(letter);
-                command.extend(letters.next());
+                command.push(ch);
+                command.extend(chars.next());
             }
             _ => {
                 match quote {
-                    None if matches!(letter, '\'' | '"') => quote = Some(letter),
-                    Some(open) if open == letter => quote = None,
+                    None if matches!(ch, '\'' | '"') => quote = Some(ch),
+                    Some(open) if open == ch => quote = None,
                     _ => {}
                 }
-                command.push(letter);
+                command.push(ch);
             }
         }
     }
@@ -63,20 +61,20 @@ pub fn commands(text: &str) -> Vec<String> {
     commands
 }
 
-fn quoted(quote: char, letters: &mut impl Iterator<Item = char>, word: &mut String) -> Result<(), Failure> {
-    while let Some(letter) = letters.next() {
-        match letter {
-            _ if letter == quote => return Ok(()),
-            '\\' if quote == '"' => match letters.next() {
-                // Inside double quotes a backslash keeps its meaning before few letters only.
+fn read_quoted(quote: char, chars: &mut impl Iterator<Item = char>, word: &mut String) -> Result<(), Failure> {
+    while let Some(ch) = chars.next() {
+        match ch {
+            _ if ch == quote => return Ok(()),
+            '\\' if quote == '"' => match chars.next() {
+                // Inside double quotes a backslash escapes only these characters.
                 Some(next @ ('"' | '\\' | '$' | '`')) => word.push(next),
                 Some('\n') | None => {}
                 Some(next) => word.extend(['\\', next]),
             },
-            _ => word.push(letter),
+            _ => word.push(ch),
         }
     }
-    Err(Failure::text_of(format!("a quote ({quote}) is not closed")))
+    Err(Failure::client(format!("a quote ({quote}) is not closed")))
 }
 
 #[cfg(test)]
@@ -96,10 +94,10 @@ mod tests {
     fn several_lines_are_several_commands_unless_they_belong_together() {
         let text =
             "kubectl get pods \\\n  -A\n\nkubectl run x --image=bash -- bash -c 'trap bye TERM\nwait'\nget nodes\n";
-        let told = commands(text);
-        assert_eq!(told.len(), 3, "{told:?}");
-        assert_eq!(split(&told[0]).unwrap(), ["get", "pods", "-A"]);
-        assert_eq!(split(&told[1]).unwrap().last().unwrap(), "trap bye TERM\nwait");
+        let lines = commands(text);
+        assert_eq!(lines.len(), 3, "{lines:?}");
+        assert_eq!(split(&lines[0]).unwrap(), ["get", "pods", "-A"]);
+        assert_eq!(split(&lines[1]).unwrap().last().unwrap(), "trap bye TERM\nwait");
     }
 
     #[test]

@@ -50,7 +50,7 @@ impl Kubelet {
                 else {
                     continue;
                 };
-                let counters = Counters { started_at, cpu: machine.cpu_of(id), memory: container.memory };
+                let counters = Counters { started_at, cpu: machine.container_cpu_micros(id), memory: container.memory };
                 containers.push(ContainerCounters {
                     namespace: worker.pod.metadata.namespace().into(),
                     pod: worker.pod.metadata.name().into(),
@@ -59,7 +59,8 @@ impl Kubelet {
                 });
             }
         }
-        let node = Counters { started_at: SimTime::ZERO, cpu: machine.cpu_of_all(), memory: machine.memory_used() };
+        let node =
+            Counters { started_at: SimTime::ZERO, cpu: machine.total_cpu_micros(), memory: machine.memory_used() };
         ResourceMetrics { at: now, node, containers }
     }
 }

@@ -8,7 +8,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::SimDuration;
-use podlab_machine::image::spec::parse_span;
+use podlab_machine::image::spec::parse_duration;
 
 use super::eviction::{Amount, Signal, Threshold};
 use super::qos::SYSTEM_CRITICAL;
@@ -249,7 +249,7 @@ impl KubeletConfiguration {
 }
 
 fn span(name: &str, text: &str) -> Result<SimDuration, String> {
-    parse_span(text).ok_or_else(|| format!("{name}: \"{text}\" is no span of time; write it like 1m30s"))
+    parse_duration(text).ok_or_else(|| format!("{name}: \"{text}\" is no span of time; write it like 1m30s"))
 }
 
 fn unsupported(signal: &str) -> String {

@@ -112,12 +112,12 @@ impl CpuManager {
         if !entries.is_empty() {
             state["entries"] = entries.into();
         }
-        let file = Node::File(File::of(state.to_string(), 0o600));
+        let file = Node::File(File::new(state.to_string(), 0o600));
         machine.host_files_mut().put(&STATE, file).map(drop).unwrap_or_default();
         machine.set_shared_cpus(shared);
     }
 }
 
 fn cpu_list(cpus: &[u32]) -> String {
-    podlab_machine::kernel::cgroup::list(cpus)
+    podlab_machine::kernel::cgroup::format_cpu_list(cpus)
 }

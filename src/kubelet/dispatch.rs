@@ -2,7 +2,7 @@
 
 use podlab_client::{CallId, Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
-use podlab_machine::Happening;
+use podlab_machine::MachineEventKind;
 
 use super::eviction;
 use super::hook::{HookResult, HookRun};
@@ -88,14 +88,14 @@ impl Kubelet {
         }
     }
 
-    pub(super) fn on_happening(&mut self, happening: &Happening, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_happening(&mut self, happening: &MachineEventKind, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let owners = &mut self.shared.owners;
         match happening {
-            Happening::ImagePulled { pull, .. } | Happening::ImagePullFailed { pull, .. } => {
+            MachineEventKind::ImagePulled { pull, .. } | MachineEventKind::ImagePullFailed { pull, .. } => {
                 let Some(number) = owners.pulls.remove(pull) else { return };
                 self.with_worker(number, host, ctx, |worker, scope| worker.on_pull(happening, scope));
             }
-            Happening::ContainerExited { container, exit } => {
+            MachineEventKind::ContainerExited { container, exit } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
                 self.with_worker(number, host, ctx, |worker, scope| {
                     let text = format!("exit code {} ({})", exit.code, exit.reason.as_str());
@@ -103,31 +103,33 @@ impl Kubelet {
                     worker.on_exit(*container, scope);
                 });
             }
-            Happening::ExecOutput { exec, .. } => {
+            MachineEventKind::ExecOutput { exec, .. } => {
                 if let Some(Requester::Session(stream)) = owners.execs.get(exec).copied() {
                     self.shared.streams.on_exec(stream, happening);
                 }
             }
-            Happening::ExecFinished { exec, .. }
-            | Happening::ExecFailed { exec, .. }
-            | Happening::ExecTimedOut { exec, .. } => {
+            MachineEventKind::ExecFinished { exec, .. }
+            | MachineEventKind::ExecFailed { exec, .. }
+            | MachineEventKind::ExecTimedOut { exec, .. } => {
                 let Some(requester) = owners.execs.remove(exec) else { return };
                 self.on_exec_or_socket_done(requester, HookRun::Exec(*exec), happening, host, ctx);
             }
-            Happening::SocketDone { socket, .. } => {
+            MachineEventKind::SocketDone { socket, .. } => {
                 let Some(requester) = owners.sockets.remove(socket) else { return };
                 self.on_exec_or_socket_done(requester, HookRun::Http(*socket), happening, host, ctx);
             }
-            Happening::SystemOom { process, .. } => {
+            MachineEventKind::SystemOom { process, .. } => {
                 let message = format!("System OOM encountered, victim process: {process}, pid: 1");
                 let mut scope = scope(&mut self.shared, host, ctx);
                 scope.node_event(EventType::Warning, "SystemOOM", message);
             }
-            Happening::NotModelled { container, note } => {
+            MachineEventKind::NotModelled { container, note } => {
                 let Some(number) = owners.containers.get(container).copied() else { return };
                 self.with_worker(number, host, ctx, |worker, scope| worker.note_not_modelled(*container, note, scope));
             }
-            Happening::ContainerStarted { .. } | Happening::Outgoing { .. } | Happening::Listening { .. } => {}
+            MachineEventKind::ContainerStarted { .. }
+            | MachineEventKind::Outgoing { .. }
+            | MachineEventKind::Listening { .. } => {}
         }
     }
 
@@ -136,7 +138,7 @@ impl Kubelet {
         &mut self,
         requester: Requester,
         run: HookRun,
-        happening: &Happening,
+        happening: &MachineEventKind,
         host: &mut Host<'_>,
         ctx: &mut Ctx<'_>,
     ) {

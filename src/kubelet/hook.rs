@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/kubelet/lifecycle/handlers.go`. **Simplified:** HTTPS requests are sent as HTTP.
 
-use podlab_machine::{ExecConfig, ExecId, Happening, HttpRequest, SocketId, SocketOutcome};
+use podlab_machine::{ExecConfig, ExecId, HttpRequest, MachineEventKind, SocketId, SocketOutcome};
 use podlab_model::core::{Container, LifecycleHandler};
 use podlab_model::metav1::IntOrString;
 
@@ -31,18 +31,20 @@ pub enum HookResult {
 impl HookResult {
     /// Any HTTP response counts as a success, whatever its status.
     #[must_use]
-    pub fn of(happening: &Happening) -> Self {
+    pub fn of(happening: &MachineEventKind) -> Self {
         let failed = |error: String, output: &[u8]| {
             let output = String::from_utf8_lossy(output).into_owned();
             Self::Failed { error, output }
         };
         match happening {
-            Happening::ExecFinished { exit_code: 0, .. } => Self::Done,
-            Happening::ExecFinished { exit_code, stderr, output, .. } => {
+            MachineEventKind::ExecFinished { exit_code: 0, .. } => Self::Done,
+            MachineEventKind::ExecFinished { exit_code, stderr, output, .. } => {
                 failed(format!("exited with {exit_code}: {}", String::from_utf8_lossy(stderr)), output)
             }
-            Happening::ExecFailed { error, .. } => failed(format!("rpc error: code = Unknown desc = {error}"), b""),
-            Happening::SocketDone { outcome, .. } => match outcome {
+            MachineEventKind::ExecFailed { error, .. } => {
+                failed(format!("rpc error: code = Unknown desc = {error}"), b"")
+            }
+            MachineEventKind::SocketDone { outcome, .. } => match outcome {
                 SocketOutcome::Answered(_) | SocketOutcome::Connected => Self::Done,
                 SocketOutcome::Refused => failed("connect: connection refused".to_owned(), b""),
                 SocketOutcome::Reset => failed("read: connection reset by peer".to_owned(), b""),

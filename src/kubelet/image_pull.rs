@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use podlab_client::EventType;
-use podlab_machine::Happening;
+use podlab_machine::MachineEventKind;
 use podlab_machine::image::Reference;
 use podlab_model::core::Container;
 
@@ -120,15 +120,18 @@ impl PodWorker {
         }
     }
 
-    pub fn on_pull(&mut self, happening: &Happening, scope: &mut Scope<'_, '_>) {
-        let (Happening::ImagePulled { pull, .. } | Happening::ImagePullFailed { pull, .. }) = happening else { return };
+    pub fn on_pull(&mut self, happening: &MachineEventKind, scope: &mut Scope<'_, '_>) {
+        let (MachineEventKind::ImagePulled { pull, .. } | MachineEventKind::ImagePullFailed { pull, .. }) = happening
+        else {
+            return;
+        };
         let Activity::Container(slot, Step::Pulling(mine)) = self.activity else { return };
         if mine != *pull {
             return;
         }
         self.activity = Activity::Idle;
         match happening {
-            Happening::ImagePulled { image, took, took_with_waiting, .. } => {
+            MachineEventKind::ImagePulled { image, took, took_with_waiting, .. } => {
                 let name = self.slots[slot].spec(&self.pod).image.clone().unwrap_or_default();
                 let (took, waiting) = (in_millis(*took), in_millis(*took_with_waiting));
                 let message = format!(
@@ -140,7 +143,7 @@ impl PodWorker {
                 self.slots[slot].pull_backoff = super::backoff::Backoff::default();
                 self.begin_create(slot, scope);
             }
-            Happening::ImagePullFailed { error, .. } => {
+            MachineEventKind::ImagePullFailed { error, .. } => {
                 scope.ctx.record("pull failed", self.container_path(slot), &**error);
                 self.pull_failed(slot, error, scope);
                 self.container_failed(scope);

@@ -152,7 +152,7 @@ impl Kubelet {
     }
 
     pub fn on_machine(&mut self, events: Vec<MachineEvent>, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        host.volumes.exchange(host.machine);
+        host.volumes.sync_disks(host.machine);
         for event in events {
             ctx.cause = event.cause;
             self.on_happening(&event.what, host, ctx);

@@ -3,7 +3,7 @@
 //! Models `makeMounts` in `pkg/kubelet/kubelet_pods.go` and `pkg/volume/util/subpath`.
 
 use podlab_machine::fs::{Directory, Node, path};
-use podlab_machine::{Mount, MountSource, Mounted, VolumeHandle};
+use podlab_machine::{Mount, MountSource, MountedVolume, VolumeHandle};
 use podlab_model::Meta;
 use podlab_model::core::{Container, VolumeMount};
 
@@ -68,13 +68,13 @@ impl PodWorker {
     /// Copies a `subPath` of a ConfigMap, Secret or similar volume: later changes do not reach the container.
     fn copy_sub_path(
         &mut self,
-        mounted: &Mounted,
+        mounted: &MountedVolume,
         sub_path: &str,
         copy: &VolumeHandle,
         spec: &Container,
         scope: &mut Scope<'_, '_>,
     ) -> Result<MountSource, ConfigError> {
-        if !scope.volumes.freeze(mounted, sub_path, copy, scope.machine) {
+        if !scope.volumes.snapshot_sub_path(mounted, sub_path, copy, scope.machine) {
             let message =
                 format!("failed to prepare subPath for volumeMount \"{sub_path}\" of container \"{}\"", spec.name);
             return Err(ConfigError::Invalid(message));

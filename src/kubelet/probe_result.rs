@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/probe/{exec,http,tcp,grpc}`.
 
-use podlab_machine::{Happening, HttpResponse, SocketOutcome};
+use podlab_machine::{HttpResponse, MachineEventKind, SocketOutcome};
 
 use super::pod_worker::PodWorker;
 use super::probe::{ProbeKind, ProbeResult};
@@ -12,18 +12,23 @@ const OUTPUT_MAX: usize = 10 << 10;
 
 /// The result of a probe, if the event ends it.
 #[must_use]
-pub fn interpret(worker: &PodWorker, slot: usize, kind: ProbeKind, happening: &Happening) -> Option<ProbeResult> {
+pub fn interpret(
+    worker: &PodWorker,
+    slot: usize,
+    kind: ProbeKind,
+    happening: &MachineEventKind,
+) -> Option<ProbeResult> {
     Some(match happening {
-        Happening::ExecFinished { exit_code: 0, .. } => ProbeResult::Success,
-        Happening::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
-        Happening::ExecTimedOut { .. } => {
+        MachineEventKind::ExecFinished { exit_code: 0, .. } => ProbeResult::Success,
+        MachineEventKind::ExecFinished { output, .. } => ProbeResult::Failure(output_text(output)),
+        MachineEventKind::ExecTimedOut { .. } => {
             let (command, timeout) = worker.probe_command(slot, kind);
             ProbeResult::Failure(format!("command timed out: \"{command}\" timed out after {timeout}"))
         }
-        Happening::ExecFailed { error, .. } => {
+        MachineEventKind::ExecFailed { error, .. } => {
             ProbeResult::Unknown(format!("rpc error: code = Unknown desc = {error}"))
         }
-        Happening::SocketDone { outcome, .. } => of_socket(worker, slot, kind, outcome)?,
+        MachineEventKind::SocketDone { outcome, .. } => of_socket(worker, slot, kind, outcome)?,
         _ => return None,
     })
 }

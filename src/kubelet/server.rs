@@ -60,7 +60,7 @@ impl Kubelet {
         ctx: &mut Ctx<'_>,
     ) -> Result<(), String> {
         let worker = self.find(namespace, pod)?.clone();
-        host.volumes.exchange(host.machine);
+        host.volumes.sync_disks(host.machine);
         streams::exec(&worker, stream, options, &mut scope(&mut self.shared, host, ctx))
     }
 

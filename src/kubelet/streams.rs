@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use podlab_client::{ExecOptions, LogOptions, StreamChunk, Timer};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_machine::{ContainerId, ExecConfig, ExecId, Happening, Live, LogLine, LogStream, Machine};
+use podlab_machine::{ContainerId, ExecConfig, ExecId, LogLine, LogStream, Machine, MachineEventKind, StreamOptions};
 use podlab_model::Meta;
 use podlab_model::time;
 
@@ -94,16 +94,18 @@ impl Streams {
     }
 
     /// A command has written something, or has ended.
-    pub fn on_exec(&mut self, stream: StreamId, happening: &Happening) {
+    pub fn on_exec(&mut self, stream: StreamId, happening: &MachineEventKind) {
         let piece = match happening {
-            Happening::ExecOutput { stream: LogStream::Stdout, bytes, .. } => {
+            MachineEventKind::ExecOutput { stream: LogStream::Stdout, bytes, .. } => {
                 OutputPiece { stdout: bytes.to_vec(), ..OutputPiece::default() }
             }
-            Happening::ExecOutput { bytes, .. } => OutputPiece { stderr: bytes.to_vec(), ..OutputPiece::default() },
-            Happening::ExecFinished { stdout, stderr, exit_code, .. } => {
+            MachineEventKind::ExecOutput { bytes, .. } => {
+                OutputPiece { stderr: bytes.to_vec(), ..OutputPiece::default() }
+            }
+            MachineEventKind::ExecFinished { stdout, stderr, exit_code, .. } => {
                 OutputPiece { stdout: stdout.clone(), stderr: stderr.clone(), exit_code: Some(*exit_code) }
             }
-            Happening::ExecFailed { error, .. } => {
+            MachineEventKind::ExecFailed { error, .. } => {
                 let text = format!(
                     "Internal error occurred: Internal error occurred: error executing command in container: {error}"
                 );
@@ -294,7 +296,7 @@ pub fn exec(
     let (index, id) = exec_target(worker, options, scope.machine)?;
     let argv: Vec<String> = options.command.iter().map(ToString::to_string).collect();
     let stdin = options.stdin.as_ref().map(|text| text.as_bytes().to_vec()).unwrap_or_default();
-    let live = options.live.then_some(Live { stdin: options.takes_stdin, tty: options.tty });
+    let live = options.live.then_some(StreamOptions { stdin: options.takes_stdin, tty: options.tty });
     let cause = scope.ctx.record("exec", worker.container_path(index), argv.join(" "));
     let now = scope.now();
     let exec = scope.machine.exec(now, id, ExecConfig { argv, stdin, timeout: None, live }, cause);
@@ -338,9 +340,9 @@ pub fn attach(
         scope.shared.streams.detachable.insert(stream);
     }
     if let Some(text) = options.stdin.as_ref().filter(|_| takes_input) {
-        scope.machine.feed(now, exec, text.as_bytes(), cause);
+        scope.machine.write_stdin(now, exec, text.as_bytes(), cause);
         if closes_input {
-            scope.machine.end_input(now, exec);
+            scope.machine.close_stdin(now, exec);
         }
     }
     Ok(())
@@ -353,13 +355,13 @@ pub fn write_input(stream: StreamId, input: &StreamInput, scope: &mut Scope<'_, 
     let Some(exec) = scope.shared.streams.sessions.get(&stream).copied() else { return };
     let (now, cause) = (scope.now(), scope.cause());
     match input {
-        StreamInput::Bytes(bytes) => scope.machine.feed(now, exec, bytes, cause),
+        StreamInput::Bytes(bytes) => scope.machine.write_stdin(now, exec, bytes, cause),
         StreamInput::Eof if scope.shared.streams.detachable.contains(&stream) => {
             scope.shared.streams.forget(stream);
             scope.machine.hang_up(now, exec, cause);
             scope.shared.streams.push(stream, OutputPiece { exit_code: Some(0), ..OutputPiece::default() });
         }
-        StreamInput::Eof => scope.machine.end_input(now, exec),
+        StreamInput::Eof => scope.machine.close_stdin(now, exec),
         StreamInput::Resize(columns, rows) => scope.machine.resize(now, exec, (*columns, *rows), cause),
         StreamInput::Closed => {
             scope.shared.streams.forget(stream);

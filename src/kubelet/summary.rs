@@ -47,7 +47,7 @@ impl Kubelet {
             "node": {
                 "nodeName": config.name.as_ref(),
                 "startTime": rfc3339(SimTime::ZERO),
-                "cpu": cpu(&at, machine.usage().cpu_milli, machine.cpu_of_all()),
+                "cpu": cpu(&at, machine.usage().cpu_milli, machine.total_cpu_micros()),
                 "memory": memory(&at, used, Some(config.memory_bytes)),
                 "fs": filesystem(disk),
                 "runtime": {"imageFs": filesystem(images)},
@@ -65,7 +65,7 @@ impl Kubelet {
             let (mut milli, mut micros, mut bytes, mut disk, mut count) = (0, 0, 0, 0, 0);
             for (id, name, started) in running(worker, machine) {
                 let usage = machine.container_usage(id);
-                let spent = machine.cpu_of(id);
+                let spent = machine.container_cpu_micros(id);
                 (milli, micros, bytes) = (milli + usage.cpu_milli, micros + spent, bytes + usage.memory_bytes);
                 (disk, count) = (disk + usage.disk_bytes, count + usage.processes);
                 let limit = machine.container(id).and_then(|container| container.config.memory_limit);
@@ -144,7 +144,7 @@ impl Kubelet {
                 "container_cpu_usage_seconds_total",
                 "counter",
                 "Cumulative cpu time consumed in seconds.",
-                |machine, id| seconds(machine.cpu_of(id)),
+                |machine, id| seconds(machine.container_cpu_micros(id)),
             ),
             (
                 "container_memory_usage_bytes",

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use podlab_client::{Ctx, EventType};
 use podlab_engine::{SimDuration, SimTime, VecMap};
-use podlab_machine::{Lookup, Mounted, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins, VolumeRequest};
+use podlab_machine::{Lookup, MountedVolume, VolumeError, VolumeHandle, VolumeObjects, VolumePlugins, VolumeRequest};
 use podlab_model::{Kind, Pod};
 
 use super::object_cache::ObjectCache;
@@ -25,7 +25,7 @@ const REFRESH_LONGEST: SimDuration = SimDuration::from_secs(60);
 #[derive(Clone, Debug, Default)]
 pub struct PodVolumes {
     /// Mounted volumes by name.
-    pub mounted: VecMap<Arc<str>, Mounted>,
+    pub mounted: VecMap<Arc<str>, MountedVolume>,
     /// Copies for `subPath` mounts.
     pub copies: Vec<VolumeHandle>,
     failures: BTreeMap<Arc<str>, (SimDuration, SimTime)>,

@@ -1,6 +1,6 @@
-//! The volume socket: what the kubelet asks of the volume plugins of its node, as a trait, so that neither side names the other.
+//! The volume plugin interface: traits that keep the kubelet and the volume plugins independent of each other.
 //!
-//! Stands for what `pkg/volume/plugins.go` and the CSI node service are to the kubelet.
+//! Corresponds to `pkg/volume/plugins.go` and the CSI node service.
 
 use std::sync::Arc;
 
@@ -11,28 +11,23 @@ use podlab_model::{Kind, Object, Pod};
 use super::cri::{MountSource, VolumeHandle};
 use super::runtime::Machine;
 
-/// What is known of an object.
+/// The result of looking up an API object.
 #[derive(Clone, Debug)]
 pub enum Lookup {
-    /// Nothing yet: the answer is under way, and whoever asked is asked again when it is there.
+    /// The read is in flight; the caller is retried when it completes.
     Unknown,
-    /// It does not exist.
     Missing,
-    /// It does.
     Found(Object),
 }
 
 /// Where volume plugins find the objects that a volume names.
 pub trait VolumeObjects {
-    /// What is known of an object.
     fn lookup(&mut self, kind: Kind, namespace: &str, name: &str) -> Lookup;
 }
 
 /// A volume that a Pod needs on a node.
 pub struct VolumeRequest<'a> {
-    /// The present instant.
     pub now: SimTime,
-    /// The Pod.
     pub pod: &'a Pod,
     /// The volume, as the Pod's spec names it.
     pub volume: &'a Volume,
@@ -42,36 +37,32 @@ pub struct VolumeRequest<'a> {
 
 /// A volume that containers can mount.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mounted {
-    /// What containers mount.
+pub struct MountedVolume {
     pub source: MountSource,
-    /// Whether nobody may write to it.
     pub read_only: bool,
-    /// Whether its files follow the objects behind it.
+    /// Whether the files are updated when their source objects change.
     pub is_live: bool,
-    /// Under which name the node tells that it uses the disk, for volumes that are attached.
+    /// For attached volumes: the name under which the node reports the disk as in use.
     pub device: Option<Arc<str>>,
-    /// What must be given back when the Pod is gone.
-    pub claim: Claim,
+    pub cleanup: VolumeCleanup,
 }
 
-/// What becomes of a volume after its Pod.
+/// What to do with a volume once its Pod is gone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Claim {
-    /// Nothing is to be done.
+pub enum VolumeCleanup {
     Nothing,
-    /// It belongs to the Pod and goes with it.
+    /// Delete it with the Pod.
     Pod(VolumeHandle),
-    /// It is a disk of the cluster, used by this volume of this Pod: its contents go back to where they live.
+    /// A cluster disk, and the Pod volume that uses it: write its contents back to the cluster's storage.
     Disk(VolumeHandle, Arc<str>),
 }
 
-/// Why a volume is not there yet.
+/// Why a volume is not mounted yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VolumeError {
     /// An object is being read, or the disk is being attached: nothing is wrong yet.
     Wait,
-    /// The volume cannot be understood: `error processing PVC default/data: PVC is not bound`.
+    /// The volume's spec cannot be resolved: `error processing PVC default/data: PVC is not bound`.
     Process(String),
     /// An operation failed: `MountVolume.SetUp`, `MountVolume.MountDevice`…, the name of what failed, and the error.
     Operation(&'static str, String, String),
@@ -81,27 +72,29 @@ pub enum VolumeError {
 
 /// The volume plugins of all nodes, with the disks of the cluster behind them.
 pub trait VolumePlugins {
-    /// Sets a volume up on a machine.
-    ///
-    /// # Errors
-    /// Why it is not there yet.
     fn set_up(
         &mut self,
         request: &VolumeRequest<'_>,
         objects: &mut dyn VolumeObjects,
         machine: &mut Machine,
-    ) -> Result<Mounted, VolumeError>;
+    ) -> Result<MountedVolume, VolumeError>;
 
     /// Brings the files of a live volume up to date.
     fn refresh(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine);
 
     /// Makes a copy of one file or folder of a live volume: a container that mounts it by `subPath` does not see changes.
     /// Returns whether there is such a file.
-    fn freeze(&mut self, mounted: &Mounted, path: &str, copy: &VolumeHandle, machine: &mut Machine) -> bool;
+    fn snapshot_sub_path(
+        &mut self,
+        mounted: &MountedVolume,
+        path: &str,
+        copy: &VolumeHandle,
+        machine: &mut Machine,
+    ) -> bool;
 
-    /// Takes a volume off a machine, after its Pod.
-    fn tear_down(&mut self, mounted: &Mounted, machine: &mut Machine);
+    /// Unmounts a volume once its Pod is gone.
+    fn tear_down(&mut self, mounted: &MountedVolume, machine: &mut Machine);
 
-    /// What a machine wrote to disks of the cluster goes there, and what others wrote to shared ones comes to it.
-    fn exchange(&mut self, machine: &mut Machine);
+    /// Flushes the machine's writes to cluster disks, and fetches other machines' writes to shared disks.
+    fn sync_disks(&mut self, machine: &mut Machine);
 }

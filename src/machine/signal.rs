@@ -20,27 +20,27 @@ pub enum Signal {
     Ill = 4,
     /// `abort()`.
     Abrt = 6,
-    /// Arithmetic gone wrong.
+    /// Arithmetic error.
     Fpe = 8,
-    /// Ends a process, always.
+    /// Kills a process; cannot be caught or ignored.
     Kill = 9,
     /// For the program to define.
     Usr1 = 10,
-    /// Memory that is not there.
+    /// Invalid memory access.
     Segv = 11,
     /// For the program to define.
     Usr2 = 12,
     /// Writing to a pipe that nobody reads.
     Pipe = 13,
-    /// `alarm()` is over.
+    /// The `alarm()` timer expired.
     Alrm = 14,
-    /// Please end.
+    /// Request to terminate.
     Term = 15,
     /// A child ended.
     Chld = 17,
-    /// Go on.
+    /// Resumes a stopped process.
     Cont = 18,
-    /// Stop, always.
+    /// Stops a process; cannot be caught or ignored.
     Stop = 19,
     /// Ctrl-Z.
     Tstp = 20,
@@ -48,21 +48,18 @@ pub enum Signal {
     Winch = 28,
 }
 
-/// What happens to a process that has neither handler nor wish.
+/// What a signal does to a process that neither handles nor ignores it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DefaultAction {
-    /// It ends with 128 + number.
+    /// Exit with 128 + the signal number.
     Terminate,
-    /// Nothing.
-    Nothing,
-    /// It stands still.
+    Ignore,
     Stop,
-    /// It goes on.
     Continue,
 }
 
 impl Signal {
-    /// All of them, by number.
+    /// In numeric order.
     pub const ALL: [Self; 18] = [
         Self::Hup,
         Self::Int,
@@ -84,13 +81,12 @@ impl Signal {
         Self::Winch,
     ];
 
-    /// Its number.
     #[must_use]
     pub fn number(self) -> i32 {
         self as i32
     }
 
-    /// The exit code of a process that it ended.
+    /// The exit code of a process killed by this signal.
     #[must_use]
     pub fn exit_code(self) -> i32 {
         128 + self.number()
@@ -121,18 +117,16 @@ impl Signal {
         }
     }
 
-    /// What it does to a process that has neither handler nor wish.
     #[must_use]
     pub fn default_action(self) -> DefaultAction {
         match self {
-            Self::Chld | Self::Winch => DefaultAction::Nothing,
+            Self::Chld | Self::Winch => DefaultAction::Ignore,
             Self::Cont => DefaultAction::Continue,
             Self::Stop | Self::Tstp => DefaultAction::Stop,
             _ => DefaultAction::Terminate,
         }
     }
 
-    /// The signal with this number.
     #[must_use]
     pub fn from_number(number: i32) -> Option<Self> {
         Self::ALL.into_iter().find(|signal| signal.number() == number)
@@ -146,7 +140,6 @@ impl fmt::Display for Signal {
     }
 }
 
-/// A name that is no signal.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("invalid signal: {0}")]
 pub struct UnknownSignal(pub String);

@@ -1,89 +1,80 @@
-//! The fields of the API's types as their Go declarations have them: protobuf numbers, pointers, patch strategies, list
-//! types, allowed values.
+//! Field metadata from the Go declarations of the API types: protobuf numbers, pointers, patch strategies, list types, enum
+//! values.
 //!
-//! The facts stand in `assets/kubernetes/fields.txt`, which `fields.py` beside it makes from the sources of Kubernetes.
+//! The data is in `assets/kubernetes/fields.txt`, which `fields.py` in the same folder generates from the Kubernetes sources.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-/// The table as text; its first lines describe its form.
-const TEXT: &str = include_str!("../../assets/kubernetes/fields.txt");
+/// The first lines of the file describe its format.
+const TABLE_TEXT: &str = include_str!("../../assets/kubernetes/fields.txt");
 
-/// The package of what every object shares.
+/// The protobuf package of `meta/v1`.
 pub const META: &str = "k8s.io.apimachinery.pkg.apis.meta.v1";
 
-/// A message by its package and name.
+/// Package and name of a protobuf message.
 pub type MessageId = (&'static str, &'static str);
 
-/// What one value of a field is.
+/// The type of a field, or of its elements for lists and maps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Type {
     /// UTF-8 text.
     Text,
-    /// `true` or `false`.
     Bool,
     /// 32 bits, signed.
     Int,
     /// 64 bits, signed.
     Long,
-    /// A floating-point number.
     Double,
     /// Bytes, in JSON as base64.
     Bytes,
-    /// Another message.
     Message(MessageId),
 }
 
 /// How many values a field has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shape {
-    /// One.
+pub enum Cardinality {
     Single,
-    /// A list.
     List,
-    /// A map from texts.
+    /// A map with string keys.
     Map,
 }
 
-/// A field of a message.
 #[derive(Clone, Debug)]
 pub struct Field {
-    /// `restartPolicy`; `None` when the fields of its message stand among those of the one around it.
+    /// The JSON name, such as `restartPolicy`; `None` for an inlined struct.
     pub json: Option<&'static str>,
-    /// Its number in protobuf.
+    /// The protobuf field number.
     pub number: u32,
-    /// Of one value.
     pub type_: Type,
-    /// One value, a list, a map.
-    pub shape: Shape,
-    /// Go holds it by a pointer: zero differs from absent.
+    pub cardinality: Cardinality,
+    /// The Go field is a pointer, so zero differs from absent.
     pub is_pointer: bool,
-    /// Go writes it when it is zero too.
-    pub is_always: bool,
+    /// Go serializes the field even when it is zero.
+    pub is_always_serialized: bool,
     /// `map` with its keys, `set` or `atomic`, for lists.
-    pub list: Option<Vec<&'static str>>,
+    pub list_type: Option<Vec<&'static str>>,
     /// `atomic` or `granular`, for maps and objects.
-    pub map: Option<&'static str>,
+    pub map_type: Option<&'static str>,
     /// The strategy of strategic merge patches, and the merge key.
     pub patch: Option<(&'static str, Option<&'static str>)>,
-    /// The allowed values.
-    pub values: Vec<&'static str>,
+    pub enum_values: Vec<&'static str>,
 }
 
-/// A message.
+/// A protobuf message, which corresponds to a Go type.
 #[derive(Clone, Debug, Default)]
 pub struct Message {
-    /// Its fields in the order of their declaration.
+    /// In declaration order.
     pub fields: Vec<Field>,
-    /// What it is another name of.
-    pub alias: Option<(Shape, MessageId)>,
-    /// A list of texts with a name of its own.
-    pub is_texts: bool,
+    /// The target, if the type is an alias.
+    pub alias: Option<(Cardinality, MessageId)>,
+    /// The type is a named `[]string`.
+    pub is_string_list: bool,
     /// Server-side apply owns it as a whole.
     pub is_atomic: bool,
 }
 
-/// The whole table.
+/// The table of all messages.
 #[derive(Debug, Default)]
 pub struct Fields {
     messages: BTreeMap<MessageId, Message>,
@@ -91,14 +82,14 @@ pub struct Fields {
 }
 
 impl Fields {
-    /// The table, read once.
+    /// The global table, parsed on first use.
     #[must_use]
     pub fn get() -> &'static Self {
         static TABLE: OnceLock<Fields> = OnceLock::new();
-        TABLE.get_or_init(|| Self::parse(TEXT))
+        TABLE.get_or_init(|| Self::parse(TABLE_TEXT))
     }
 
-    /// A message by its package and name, past its other names.
+    /// Looks up a message, resolving an alias.
     #[must_use]
     pub fn message(&self, id: MessageId) -> Option<&Message> {
         let message = self.messages.get(&id)?;
@@ -108,9 +99,9 @@ impl Fields {
         }
     }
 
-    /// The message of a kind; kinds that every version has (`DeleteOptions`) stand in `meta.k8s.io/v1`.
+    /// Falls back to `meta.k8s.io/v1` for kinds that exist in every version (`DeleteOptions`).
     #[must_use]
-    pub fn of_kind(&self, api_version: &str, kind: &str) -> Option<MessageId> {
+    pub fn message_for_kind(&self, api_version: &str, kind: &str) -> Option<MessageId> {
         let package = self.packages.get(api_version).copied();
         let named = |package: &&'static str| {
             self.messages.range((*package, "")..).find(|(id, _)| id.1 == kind && id.0 == *package)
@@ -119,9 +110,9 @@ impl Fields {
         found.map(|(id, _)| *id)
     }
 
-    /// The message that OpenAPI calls `name`: `io.k8s.api.core.v1.PodSpec`.
+    /// Looks up a message by its OpenAPI definition name: `io.k8s.api.core.v1.PodSpec`.
     #[must_use]
-    pub fn of_definition(&self, name: &str) -> Option<MessageId> {
+    pub fn message_for_definition(&self, name: &str) -> Option<MessageId> {
         let (package, message) = name.rsplit_once('.')?;
         let package = package.replacen("io.k8s", "k8s.io", 1).replace('-', "_");
         let known = self.packages.values().find(|known| **known == package)?;
@@ -132,7 +123,6 @@ impl Fields {
             .find(|id| id.1 == message)
     }
 
-    /// Every message with its name.
     pub fn iter(&self) -> impl Iterator<Item = (MessageId, &Message)> {
         self.messages.iter().map(|(id, message)| (*id, message))
     }
@@ -140,38 +130,38 @@ impl Fields {
     fn parse(text: &'static str) -> Self {
         let mut table = Self::default();
         let mut package = "";
-        let mut open: Option<(MessageId, Message)> = None;
+        let mut current: Option<(MessageId, Message)> = None;
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             if let Some(head) = line.strip_prefix('@') {
                 let (name, api_version) = head.split_once(' ').unwrap_or((head, ""));
                 package = name;
                 table.packages.insert(api_version, name);
             } else if let Some(head) = line.strip_prefix(':') {
-                table.messages.extend(open.take());
-                open = Some(message(package, head));
-            } else if let Some((_, message)) = &mut open {
-                message.fields.extend(field(package, line));
+                table.messages.extend(current.take());
+                current = Some(parse_message_header(package, head));
+            } else if let Some((_, message)) = &mut current {
+                message.fields.extend(parse_field(package, line));
             }
         }
-        table.messages.extend(open);
+        table.messages.extend(current);
         table
     }
 }
 
-/// The line that opens a message: `Name`, `Name atomic`, `Name =[]string`.
-fn message(package: &'static str, head: &'static str) -> (MessageId, Message) {
+/// Parses `Name`, `Name atomic` or `Name =[]string`.
+fn parse_message_header(package: &'static str, head: &'static str) -> (MessageId, Message) {
     let (name, rest) = head.split_once(' ').unwrap_or((head, ""));
     let mut message = Message { is_atomic: rest == "atomic", ..Message::default() };
-    match rest.strip_prefix('=').map(|type_| shaped(package, type_)) {
-        Some((shape, Type::Message(id))) => message.alias = Some((shape, id)),
-        Some((Shape::List, Type::Text)) => message.is_texts = true,
+    match rest.strip_prefix('=').map(|type_| parse_type(package, type_)) {
+        Some((cardinality, Type::Message(id))) => message.alias = Some((cardinality, id)),
+        Some((Cardinality::List, Type::Text)) => message.is_string_list = true,
         _ => {}
     }
     ((package, name), message)
 }
 
-/// The line of a field: `ports 6 []ContainerPort list=map:containerPort:protocol patch=merge:containerPort`.
-fn field(package: &'static str, line: &'static str) -> Option<Field> {
+/// Parses `ports 6 []ContainerPort list=map:containerPort:protocol patch=merge:containerPort`.
+fn parse_field(package: &'static str, line: &'static str) -> Option<Field> {
     let (line, values) = line.split_once(" enum=").unwrap_or((line, ""));
     let mut words = line.split(' ');
     let (json, number, mut word) = (words.next()?, words.next()?.parse().ok()?, words.next()?);
@@ -179,25 +169,25 @@ fn field(package: &'static str, line: &'static str) -> Option<Field> {
     if is_map {
         word = words.next()?;
     }
-    let (word, is_always) = word.strip_suffix('!').map_or((word, false), |word| (word, true));
+    let (word, is_always_serialized) = word.strip_suffix('!').map_or((word, false), |word| (word, true));
     let (word, is_pointer) = word.strip_prefix('*').map_or((word, false), |word| (word, true));
-    let (shape, type_) = shaped(package, word);
+    let (cardinality, type_) = parse_type(package, word);
     let mut field = Field {
         json: (json != "-").then_some(json),
         number,
         type_,
-        shape: if is_map { Shape::Map } else { shape },
+        cardinality: if is_map { Cardinality::Map } else { cardinality },
         is_pointer,
-        is_always,
-        list: None,
-        map: None,
+        is_always_serialized,
+        list_type: None,
+        map_type: None,
         patch: None,
-        values: values.split('|').filter(|_| !values.is_empty()).collect(),
+        enum_values: values.split('|').filter(|_| !values.is_empty()).collect(),
     };
     for (name, value) in words.filter_map(|word| word.split_once('=')) {
         match name {
-            "list" => field.list = Some(value.split(':').collect()),
-            "map" => field.map = Some(value),
+            "list" => field.list_type = Some(value.split(':').collect()),
+            "map" => field.map_type = Some(value),
             "patch" => {
                 field.patch =
                     Some(value.split_once(':').map_or((value, None), |(strategy, key)| (strategy, Some(key))));
@@ -208,8 +198,9 @@ fn field(package: &'static str, line: &'static str) -> Option<Field> {
     Some(field)
 }
 
-fn shaped(package: &'static str, word: &'static str) -> (Shape, Type) {
-    let (word, shape) = word.strip_prefix("[]").map_or((word, Shape::Single), |word| (word, Shape::List));
+fn parse_type(package: &'static str, word: &'static str) -> (Cardinality, Type) {
+    let (word, cardinality) =
+        word.strip_prefix("[]").map_or((word, Cardinality::Single), |word| (word, Cardinality::List));
     let type_ = match word {
         "string" => Type::Text,
         "bool" => Type::Bool,
@@ -219,7 +210,7 @@ fn shaped(package: &'static str, word: &'static str) -> (Shape, Type) {
         "bytes" => Type::Bytes,
         _ => Type::Message(word.rsplit_once('.').unwrap_or((package, word))),
     };
-    (shape, type_)
+    (cardinality, type_)
 }
 
 #[cfg(test)]
@@ -229,30 +220,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_says_everything_of_a_field() {
+    fn field_lines_are_parsed_completely() {
         let table = Fields::get();
         let container = table.message(("k8s.io.api.core.v1", "Container")).unwrap();
-        let of = |name: &str| container.fields.iter().find(|field| field.json == Some(name)).unwrap();
-        assert_eq!(of("ports").list.as_deref(), Some(["map", "containerPort", "protocol"].as_slice()));
-        assert_eq!(of("ports").patch, Some(("merge", Some("containerPort"))));
-        assert_eq!(of("imagePullPolicy").values, ["Always", "IfNotPresent", "Never"]);
-        assert!(of("livenessProbe").is_pointer && !of("resources").is_pointer);
+        let field_named = |name: &str| container.fields.iter().find(|field| field.json == Some(name)).unwrap();
+        assert_eq!(field_named("ports").list_type.as_deref(), Some(["map", "containerPort", "protocol"].as_slice()));
+        assert_eq!(field_named("ports").patch, Some(("merge", Some("containerPort"))));
+        assert_eq!(field_named("imagePullPolicy").enum_values, ["Always", "IfNotPresent", "Never"]);
+        assert!(field_named("livenessProbe").is_pointer && !field_named("resources").is_pointer);
     }
 
     #[test]
     fn kinds_lead_to_their_messages_and_shared_kinds_to_meta() {
         let table = Fields::get();
-        assert_eq!(table.of_kind("apps/v1", "Deployment"), Some(("k8s.io.api.apps.v1", "Deployment")));
-        assert_eq!(table.of_kind("policy/v1", "DeleteOptions"), Some((META, "DeleteOptions")));
-        assert_eq!(table.of_kind("apps/v1", "Gizmo"), None);
+        assert_eq!(table.message_for_kind("apps/v1", "Deployment"), Some(("k8s.io.api.apps.v1", "Deployment")));
+        assert_eq!(table.message_for_kind("policy/v1", "DeleteOptions"), Some((META, "DeleteOptions")));
+        assert_eq!(table.message_for_kind("apps/v1", "Gizmo"), None);
     }
 
-    /// The JSON names of a message, those of inlined messages among them.
-    fn names(table: &Fields, id: MessageId, into: &mut std::collections::BTreeSet<&'static str>) {
+    /// Includes the fields of inlined messages.
+    fn collect_json_names(table: &Fields, id: MessageId, into: &mut std::collections::BTreeSet<&'static str>) {
         for field in &table.message(id).unwrap().fields {
             match (field.json, field.type_) {
                 (Some(name), _) => drop(into.insert(name)),
-                (None, Type::Message(inner)) => names(table, inner, into),
+                (None, Type::Message(inner)) => collect_json_names(table, inner, into),
                 _ => panic!("{id:?}: only messages are inlined"),
             }
         }
@@ -265,11 +256,11 @@ mod tests {
         for kind in Kind::all() {
             let root = schema::of(kind);
             for (name, definition) in root["$defs"].as_object().unwrap() {
-                let Some(id) = table.of_definition(name) else { continue };
+                let Some(id) = table.message_for_definition(name) else { continue };
                 let Some(properties) = definition["properties"].as_object() else { continue };
                 let mut fields = std::collections::BTreeSet::new();
-                names(table, id, &mut fields);
-                // The type of an object is written around it, not in it.
+                collect_json_names(table, id, &mut fields);
+                // In protobuf, `apiVersion` and `kind` are in the envelope, not in the message.
                 let is_own = |name: &&str| !["apiVersion", "kind"].contains(name) || fields.contains(name);
                 let expected = properties.keys().map(String::as_str).filter(is_own).collect();
                 assert_eq!(fields, expected, "{name}");

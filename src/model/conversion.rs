@@ -1,16 +1,15 @@
-//! Objects in another group or version than the one that is stored: Events under `events.k8s.io/v1`, autoscalers under
+//! Conversion between storage and served API versions: Events in `events.k8s.io/v1`, HorizontalPodAutoscalers in
 //! `autoscaling/v1`.
 //!
 //! Source: `pkg/apis/core/v1/conversion.go`, `pkg/apis/events/v1/conversion.go`, `pkg/apis/autoscaling/v1/conversion.go`.
 //!
-//! **Simplified:** of an autoscaler's metrics `autoscaling/v1` shows the share of CPU only; upstream keeps the others in
-//! annotations.
+//! **Simplified:** `autoscaling/v1` shows only the CPU utilization metric; upstream keeps the others in annotations.
 
 use serde_json::{Map, Value, json};
 
 use super::kind::Kind;
 
-/// The fields of an Event in the core group, and in its own.
+/// Event field names in the core group and in `events.k8s.io`.
 const EVENT_FIELDS: [(&str, &str); 7] = [
     ("message", "note"),
     ("involvedObject", "regarding"),
@@ -21,7 +20,7 @@ const EVENT_FIELDS: [(&str, &str); 7] = [
     ("count", "deprecatedCount"),
 ];
 
-/// Makes an object of `kind`, in whatever version it says that it is, one of the stored version.
+/// Converts an object from its `apiVersion` to the storage version.
 pub fn to_stored(kind: Kind, value: &mut Value) {
     let stored = kind.api_version();
     let given = value.get("apiVersion").and_then(Value::as_str).unwrap_or_default();
@@ -37,7 +36,7 @@ pub fn to_stored(kind: Kind, value: &mut Value) {
     fields.insert("apiVersion".into(), stored.into());
 }
 
-/// Shows a stored object of `kind` in a version in which it is served.
+/// Converts a stored object to a served version.
 pub fn to_served(kind: Kind, api_version: &str, value: &mut Value) {
     if value.get("apiVersion").and_then(Value::as_str) == Some(api_version) {
         return;
@@ -99,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_autoscaler_survives_its_older_version() {
+    fn an_autoscaler_round_trips_through_v1() {
         let kind = Kind::HorizontalPodAutoscaler;
         let v1 =
             json!({"apiVersion": "autoscaling/v1", "spec": {"maxReplicas": 3, "targetCPUUtilizationPercentage": 60}});

@@ -1,29 +1,29 @@
-//! When a CronJob is due: five fields, names of months and days, steps and descriptors such as `@daily`.
+//! Cron schedules for CronJobs: five fields, month and weekday names, steps, and descriptors such as `@daily`.
 //!
-//! Models `robfig/cron/v3`, `ParseStandard`, with its texts.
+//! Models `ParseStandard` of `robfig/cron/v3`, including its error messages.
 
 use thiserror::Error;
 
-/// A schedule that cannot be read, in the parser's words.
+/// An invalid schedule, with the Go parser's message.
 #[derive(Clone, Debug, Error, PartialEq, Eq)]
 #[error("{0}")]
 pub struct CronError(String);
 
-/// A set of small numbers.
+/// The values that one field matches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Set {
+struct BitSet {
     bits: u64,
-    /// Whether the field was `*`: then the other kind of day decides alone.
+    /// Whether the field was `*`. If day-of-month or day-of-week is `*`, only the other one applies.
     is_star: bool,
 }
 
-impl Set {
-    const fn holds(self, number: u32) -> bool {
+impl BitSet {
+    const fn contains(self, number: u32) -> bool {
         self.bits >> number & 1 == 1
     }
 }
 
-/// What a field may hold.
+/// The valid range and value names of a field.
 struct Bounds {
     low: u32,
     high: u32,
@@ -40,7 +40,7 @@ const MONTHS: Bounds = Bounds {
 };
 const WEEKDAYS: Bounds = Bounds { low: 0, high: 6, names: &["sun", "mon", "tue", "wed", "thu", "fri", "sat"] };
 
-/// `@daily` and its like, as five fields. Source: `parseDescriptor`.
+/// Descriptors and their five-field equivalents. Source: `parseDescriptor`.
 const DESCRIPTORS: [(&str, &str); 7] = [
     ("@yearly", "0 0 1 1 *"),
     ("@annually", "0 0 1 1 *"),
@@ -51,21 +51,18 @@ const DESCRIPTORS: [(&str, &str); 7] = [
     ("@hourly", "0 * * * *"),
 ];
 
-/// When something is due.
+/// A parsed cron schedule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Schedule {
-    minutes: Set,
-    hours: Set,
-    days: Set,
-    months: Set,
-    weekdays: Set,
+    minutes: BitSet,
+    hours: BitSet,
+    days: BitSet,
+    months: BitSet,
+    weekdays: BitSet,
 }
 
 impl Schedule {
-    /// Reads five fields or a descriptor.
-    ///
-    /// # Errors
-    /// In the words of the Go parser.
+    /// Parses five fields or a descriptor.
     pub fn parse(text: &str) -> Result<Self, CronError> {
         if text.is_empty() {
             return Err(CronError("empty spec string".into()));
@@ -82,55 +79,55 @@ impl Schedule {
             return Err(CronError(format!("expected exactly 5 fields, found {found}: [{}]", fields.join(" "))));
         };
         Ok(Self {
-            minutes: field(minutes, &MINUTES)?,
-            hours: field(hours, &HOURS)?,
-            days: field(days, &DAYS)?,
-            months: field(months, &MONTHS)?,
-            weekdays: field(weekdays, &WEEKDAYS)?,
+            minutes: parse_field(minutes, &MINUTES)?,
+            hours: parse_field(hours, &HOURS)?,
+            days: parse_field(days, &DAYS)?,
+            months: parse_field(months, &MONTHS)?,
+            weekdays: parse_field(weekdays, &WEEKDAYS)?,
         })
     }
 
     /// Whether anything is due on a day; `weekday` counts from Sunday, which is 0.
     #[must_use]
     pub fn has_day(&self, day: u32, month: u32, weekday: u32) -> bool {
-        let (by_day, by_weekday) = (self.days.holds(day), self.weekdays.holds(weekday));
+        let (by_day, by_weekday) = (self.days.contains(day), self.weekdays.contains(weekday));
         let is_day =
             if self.days.is_star || self.weekdays.is_star { by_day && by_weekday } else { by_day || by_weekday };
-        self.months.holds(month) && is_day
+        self.months.contains(month) && is_day
     }
 
-    /// Whether a minute is one of the schedule's; `weekday` counts from Sunday, which is 0.
+    /// Whether the schedule fires at this minute; `weekday` 0 is Sunday.
     #[must_use]
     pub fn is_due(&self, minute: u32, hour: u32, day: u32, month: u32, weekday: u32) -> bool {
-        self.minutes.holds(minute) && self.hours.holds(hour) && self.has_day(day, month, weekday)
+        self.minutes.contains(minute) && self.hours.contains(hour) && self.has_day(day, month, weekday)
     }
 }
 
-fn field(text: &str, bounds: &Bounds) -> Result<Set, CronError> {
-    let mut all = Set { bits: 0, is_star: false };
+fn parse_field(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
+    let mut all = BitSet { bits: 0, is_star: false };
     for part in text.split(',').filter(|part| !part.is_empty()) {
-        let one = range(part, bounds)?;
-        all = Set { bits: all.bits | one.bits, is_star: all.is_star || one.is_star };
+        let one = parse_range(part, bounds)?;
+        all = BitSet { bits: all.bits | one.bits, is_star: all.is_star || one.is_star };
     }
     Ok(all)
 }
 
-/// `number`, `number-number`, `*`, each perhaps with `/step`. Source: `getRange`.
-fn range(text: &str, bounds: &Bounds) -> Result<Set, CronError> {
-    let refuse = |message: String| Err(CronError(message));
+/// Parses `number`, `number-number` or `*`, each with an optional `/step`. Source: `getRange`.
+fn parse_range(text: &str, bounds: &Bounds) -> Result<BitSet, CronError> {
+    let fail = |message: String| Err(CronError(message));
     let halves: Vec<&str> = text.split('/').collect();
     let ends: Vec<&str> = halves[0].split('-').collect();
     let mut is_star = matches!(ends[0], "*" | "?");
     let (low, mut high) = match ends[..] {
         _ if is_star => (bounds.low, bounds.high),
-        [only] => (number(only, bounds)?, number(only, bounds)?),
-        [low, high] => (number(low, bounds)?, number(high, bounds)?),
-        _ => return refuse(format!("too many hyphens: {text}")),
+        [only] => (parse_number_or_name(only, bounds)?, parse_number_or_name(only, bounds)?),
+        [low, high] => (parse_number_or_name(low, bounds)?, parse_number_or_name(high, bounds)?),
+        _ => return fail(format!("too many hyphens: {text}")),
     };
     let step = match halves[..] {
         [_] => 1,
         [_, step] => {
-            let step = plain_number(step)?;
+            let step = parse_number(step)?;
             // `N/step` means from N to the end.
             if ends.len() == 1 {
                 high = bounds.high;
@@ -138,34 +135,33 @@ fn range(text: &str, bounds: &Bounds) -> Result<Set, CronError> {
             is_star = is_star && step <= 1;
             step
         }
-        _ => return refuse(format!("too many slashes: {text}")),
+        _ => return fail(format!("too many slashes: {text}")),
     };
     if low < bounds.low {
-        return refuse(format!("beginning of range ({low}) below minimum ({}): {text}", bounds.low));
+        return fail(format!("beginning of range ({low}) below minimum ({}): {text}", bounds.low));
     }
     if high > bounds.high {
-        return refuse(format!("end of range ({high}) above maximum ({}): {text}", bounds.high));
+        return fail(format!("end of range ({high}) above maximum ({}): {text}", bounds.high));
     }
     if low > high {
-        return refuse(format!("beginning of range ({low}) beyond end of range ({high}): {text}"));
+        return fail(format!("beginning of range ({low}) beyond end of range ({high}): {text}"));
     }
     if step == 0 {
-        return refuse(format!("step of range should be a positive number: {text}"));
+        return fail(format!("step of range should be a positive number: {text}"));
     }
     let bits = (low..=high).step_by(step as usize).fold(0, |bits, number| bits | 1 << number);
-    Ok(Set { bits, is_star })
+    Ok(BitSet { bits, is_star })
 }
 
-/// A number, or the name of a month or a day.
-fn number(text: &str, bounds: &Bounds) -> Result<u32, CronError> {
+fn parse_number_or_name(text: &str, bounds: &Bounds) -> Result<u32, CronError> {
     let lower = text.to_lowercase();
     match bounds.names.iter().position(|name| *name == lower) {
         Some(index) => Ok(index as u32 + bounds.low),
-        None => plain_number(text),
+        None => parse_number(text),
     }
 }
 
-fn plain_number(text: &str) -> Result<u32, CronError> {
+fn parse_number(text: &str) -> Result<u32, CronError> {
     match text.parse::<i64>() {
         Ok(number) if number < 0 => Err(CronError(format!("negative number ({number}) not allowed: {text}"))),
         Ok(number) => Ok(u32::try_from(number).unwrap_or(u32::MAX)),
@@ -179,18 +175,18 @@ fn plain_number(text: &str) -> Result<u32, CronError> {
 mod tests {
     use super::*;
 
-    fn refused(text: &str) -> String {
+    fn parse_error(text: &str) -> String {
         Schedule::parse(text).unwrap_err().to_string()
     }
 
     #[test]
-    fn refusals_are_those_of_the_go_parser() {
-        assert_eq!(refused("61 3 * * *"), "end of range (61) above maximum (59): 61");
-        assert_eq!(refused("* * *"), "expected exactly 5 fields, found 3: [* * *]");
-        assert_eq!(refused("x * * * *"), "failed to parse int from x: strconv.Atoi: parsing \"x\": invalid syntax");
-        assert_eq!(refused("* * 0 * *"), "beginning of range (0) below minimum (1): 0");
-        assert_eq!(refused("*/0 * * * *"), "step of range should be a positive number: */0");
-        assert_eq!(refused("@often"), "unrecognized descriptor: @often");
+    fn errors_match_the_go_parser() {
+        assert_eq!(parse_error("61 3 * * *"), "end of range (61) above maximum (59): 61");
+        assert_eq!(parse_error("* * *"), "expected exactly 5 fields, found 3: [* * *]");
+        assert_eq!(parse_error("x * * * *"), "failed to parse int from x: strconv.Atoi: parsing \"x\": invalid syntax");
+        assert_eq!(parse_error("* * 0 * *"), "beginning of range (0) below minimum (1): 0");
+        assert_eq!(parse_error("*/0 * * * *"), "step of range should be a positive number: */0");
+        assert_eq!(parse_error("@often"), "unrecognized descriptor: @often");
     }
 
     #[test]

@@ -1,8 +1,8 @@
-//! Kinds that CustomResourceDefinitions declare, beside the built-in ones.
+//! Kinds declared by CustomResourceDefinitions (CRDs).
 //!
-//! A [`CustomKind`] points to what one definition says of one version. Definitions are kept by their content for as long as
-//! the program runs: the same definition is the same pointer in every fork of the world, and nothing ever depends on which
-//! was met first, because kinds are compared by group and plural.
+//! A [`CustomKind`] points to the description of one version of one CRD. Descriptions are interned by content for the life of
+//! the process, so the same CRD has the same pointer in every fork of the world. The order of interning never matters, because
+//! kinds are compared by group and plural.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -22,36 +22,35 @@ use super::kind::{Column, Kind, KindInfo, Scope};
 #[derive(Clone, Copy)]
 pub struct CustomKind(&'static CustomInfo);
 
-/// What a definition says of one version.
+/// The description of one CRD version.
 #[derive(Debug)]
 pub struct CustomInfo {
     /// Names and scope.
     pub info: KindInfo,
     /// The columns of `get`.
     pub columns: Vec<Column>,
-    /// Where the cells of all columns but the first come from.
+    /// The source of each column except the first, which is the name.
     pub cells: Vec<CellSource>,
-    /// What objects look like; nothing is checked without it.
+    /// The OpenAPI schema; without one, objects are not validated.
     pub schema: Option<JSONSchemaProps>,
-    /// Whether the status is written through a subresource of its own.
+    /// Whether the `status` subresource is enabled.
     pub has_status: bool,
-    /// Where the number of replicas stands.
+    /// The paths of the `scale` subresource.
     pub scale: Option<CustomResourceSubresourceScale>,
 }
 
-/// Where a cell comes from.
+/// Type and JSONPath of a printer column.
 #[derive(Debug)]
 pub struct CellSource {
     /// `string`, `integer`, `date`…
     pub type_: String,
-    /// The path inside the object; `None` when it cannot be read.
+    /// `None` if the JSONPath is invalid.
     pub path: Option<Template>,
 }
 
-/// All definitions met so far.
-static KNOWN: Mutex<BTreeMap<String, &'static [CustomInfo]>> = Mutex::new(BTreeMap::new());
+/// Keyed by the JSON of the CRD's spec.
+static INTERNED: Mutex<BTreeMap<String, &'static [CustomInfo]>> = Mutex::new(BTreeMap::new());
 
-/// Stands for any custom kind where the type alone is known.
 static ANY: CustomInfo = CustomInfo {
     info: KindInfo {
         name: "",
@@ -74,10 +73,9 @@ static ANY: CustomInfo = CustomInfo {
 };
 
 impl CustomKind {
-    /// Stands for any custom kind where the type alone is known; no object is of it.
+    /// Placeholder for when only the Rust type is known; no object has this kind.
     pub const ANY: Self = Self(&ANY);
 
-    /// What its definition says.
     #[must_use]
     pub fn definition(self) -> &'static CustomInfo {
         self.0
@@ -89,7 +87,7 @@ impl CustomKind {
         format!("{}.{}", self.0.info.plural, self.0.info.group)
     }
 
-    /// As much of its definition as tells it from others: what the journal keeps. The rest is looked up where it is served.
+    /// The minimal CRD spec that identifies the kind, as stored in the journal. The rest is looked up where the kind is served.
     pub(super) fn definition_spec(self) -> CustomResourceDefinitionSpec {
         let info = &self.0.info;
         let owned = |texts: &[&str]| Some(texts.iter().map(|text| (*text).to_owned()).collect());
@@ -161,13 +159,13 @@ pub fn kinds_of(definition: &CustomResourceDefinition) -> Vec<Kind> {
     kinds_of_spec(&definition.spec)
 }
 
-/// [`kinds_of`] of a specification.
+/// Like [`kinds_of`], given only the spec.
 #[must_use]
 pub fn kinds_of_spec(spec: &CustomResourceDefinitionSpec) -> Vec<Kind> {
-    // Plain data has no way not to be written.
+    // Serializing plain data cannot fail.
     let content = serde_json::to_string(spec).unwrap_or_default();
-    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    let infos = *known.entry(content).or_insert_with(|| Box::leak(infos(spec).into_boxed_slice()));
+    let mut known = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
+    let infos = *known.entry(content).or_insert_with(|| Box::leak(build_infos(spec).into_boxed_slice()));
     infos.iter().map(|info| Kind::Custom(CustomKind(info))).collect()
 }
 
@@ -178,16 +176,16 @@ pub fn is_established(definition: &CustomResourceDefinition) -> bool {
     conditions.iter().any(|one| one.type_ == "Established" && one.status == "True")
 }
 
-fn infos(spec: &CustomResourceDefinitionSpec) -> Vec<CustomInfo> {
+fn build_infos(spec: &CustomResourceDefinitionSpec) -> Vec<CustomInfo> {
     let mut versions: Vec<&CustomResourceDefinitionVersion> =
         spec.versions.iter().filter(|version| version.served).collect();
-    versions.sort_by_key(|version| priority(&version.name));
-    let group = leaked(&spec.group);
-    let names: Vec<&'static str> = versions.iter().map(|version| leaked(&version.name)).collect();
-    versions.iter().zip(&names).map(|(version, name)| info(spec, version, group, name, &names)).collect()
+    versions.sort_by_key(|version| version_sort_key(&version.name));
+    let group = leak_str(&spec.group);
+    let names: Vec<&'static str> = versions.iter().map(|version| leak_str(&version.name)).collect();
+    versions.iter().zip(&names).map(|(version, name)| build_info(spec, version, group, name, &names)).collect()
 }
 
-fn info(
+fn build_info(
     spec: &CustomResourceDefinitionSpec,
     version: &CustomResourceDefinitionVersion,
     group: &'static str,
@@ -205,20 +203,20 @@ fn info(
     };
     let also: Vec<_> = all.iter().filter(|other| **other != name).map(|other| (group, *other)).collect();
     let singular = names.singular.clone().unwrap_or_else(|| names.kind.to_lowercase());
-    let (columns, cells) = columns(version.additional_printer_columns.as_deref().unwrap_or_default());
+    let (columns, cells) = printer_columns(version.additional_printer_columns.as_deref().unwrap_or_default());
     CustomInfo {
         info: KindInfo {
-            name: leaked(&names.kind),
+            name: leak_str(&names.kind),
             group,
             version: name,
             also: Vec::leak(also),
-            plural: leaked(&names.plural),
-            singular: leaked(&singular),
-            short_names: leaked_list(names.short_names.as_deref()),
+            plural: leak_str(&names.plural),
+            singular: leak_str(&singular),
+            short_names: leak_list(names.short_names.as_deref()),
             scope: if spec.scope == "Cluster" { Scope::Cluster } else { Scope::Namespaced },
-            categories: leaked_list(names.categories.as_deref()),
+            categories: leak_list(names.categories.as_deref()),
             subresources: served,
-            storage: leaked(&format!("/registry/{group}/{}/", names.plural)),
+            storage: leak_str(&format!("/registry/{group}/{}/", names.plural)),
         },
         columns,
         cells,
@@ -228,16 +226,16 @@ fn info(
     }
 }
 
-/// The name, then what the definition asks for, or the age. Source: `apiextensions/…/tableconvertor.go`.
-fn columns(asked: &[CustomResourceColumnDefinition]) -> (Vec<Column>, Vec<CellSource>) {
+/// The Name column, then the additional printer columns, or Age if there are none. Source: `apiextensions/…/tableconvertor.go`.
+fn printer_columns(definitions: &[CustomResourceColumnDefinition]) -> (Vec<Column>, Vec<CellSource>) {
     let mut columns = vec![Column { name: "Name", wide: false }];
     let mut cells = Vec::new();
-    for one in asked {
-        columns.push(Column { name: leaked(&one.name), wide: one.priority.unwrap_or(0) > 0 });
+    for one in definitions {
+        columns.push(Column { name: leak_str(&one.name), wide: one.priority.unwrap_or(0) > 0 });
         let path = Template::parse(&format!("{{{}}}", one.json_path)).ok();
         cells.push(CellSource { type_: one.type_.clone(), path });
     }
-    if asked.is_empty() {
+    if definitions.is_empty() {
         columns.push(Column { name: "Age", wide: false });
         let path = Template::parse("{.metadata.creationTimestamp}").ok();
         cells.push(CellSource { type_: "date".into(), path });
@@ -245,17 +243,17 @@ fn columns(asked: &[CustomResourceColumnDefinition]) -> (Vec<Column>, Vec<CellSo
     (columns, cells)
 }
 
-fn leaked(text: &str) -> &'static str {
+fn leak_str(text: &str) -> &'static str {
     Box::leak(text.to_owned().into_boxed_str())
 }
 
-fn leaked_list(texts: Option<&[String]>) -> &'static [&'static str] {
-    Vec::leak(texts.unwrap_or_default().iter().map(|text| leaked(text)).collect())
+fn leak_list(texts: Option<&[String]>) -> &'static [&'static str] {
+    Vec::leak(texts.unwrap_or_default().iter().map(|text| leak_str(text)).collect())
 }
 
 /// Stable versions before betas before alphas, newest first; names of any other form last, by the alphabet.
 /// Source: `apimachinery/pkg/version/helpers.go`.
-fn priority(version: &str) -> (u8, std::cmp::Reverse<(u32, u32)>, String) {
+fn version_sort_key(version: &str) -> (u8, std::cmp::Reverse<(u32, u32)>, String) {
     let parsed = || -> Option<(u8, u32, u32)> {
         let rest = version.strip_prefix('v')?;
         for (rank, word) in [(1, "beta"), (2, "alpha")] {
@@ -278,7 +276,7 @@ mod tests {
     #[test]
     fn newer_and_more_stable_versions_come_first() {
         let mut versions = ["v1alpha1", "v2", "foo", "v1beta2", "v10", "v1beta10", "v1"];
-        versions.sort_by_key(|version| priority(version));
+        versions.sort_by_key(|version| version_sort_key(version));
         assert_eq!(versions, ["v10", "v2", "v1", "v1beta10", "v1beta2", "v1alpha1", "foo"]);
     }
 }

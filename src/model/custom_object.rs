@@ -1,4 +1,4 @@
-//! An object of a custom kind: metadata, and whatever else its definition allows.
+//! Custom resources: typed metadata plus unstructured JSON fields.
 
 use std::sync::Arc;
 
@@ -15,25 +15,23 @@ use super::value_reader::read;
 /// An object of a custom kind.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CustomObject {
-    /// Its kind, in the version in which it is shown.
+    /// The kind, in the version in which the object is served.
     pub kind: CustomKind,
-    /// Its metadata.
     pub metadata: ObjectMeta,
     /// Everything but `apiVersion`, `kind` and `metadata`.
     pub fields: Map<String, Value>,
 }
 
 impl CustomObject {
-    /// An object with nothing in it.
     #[must_use]
     pub fn empty(kind: CustomKind) -> Self {
         Self { kind, metadata: ObjectMeta::default(), fields: Map::new() }
     }
 
-    /// Reads an object; fields that the definition does not know are left out, and their paths added to `unknown`.
+    /// Decodes an object. Fields that are not in the schema are pruned and their paths added to `unknown`.
     ///
     /// # Errors
-    /// When the metadata are none.
+    /// If the value is not an object or its metadata is invalid.
     pub fn from_value(kind: CustomKind, value: Value, unknown: &mut Vec<String>) -> Result<Self, DecodeError> {
         let Value::Object(mut fields) = value else {
             return Err(DecodeError { path: String::new(), message: "expected an object".into() });
@@ -41,10 +39,10 @@ impl CustomObject {
         fields.remove("apiVersion");
         fields.remove("kind");
         let metadata = fields.remove("metadata").unwrap_or_else(|| Value::Object(Map::new()));
-        let mut inside = Vec::new();
-        let metadata = read::<ObjectMeta>(metadata, &mut inside)
+        let mut unknown_in_metadata = Vec::new();
+        let metadata = read::<ObjectMeta>(metadata, &mut unknown_in_metadata)
             .map_err(|error| DecodeError { path: format!("metadata.{}", error.path), message: error.message })?;
-        unknown.extend(inside.into_iter().map(|path| format!("metadata.{path}")));
+        unknown.extend(unknown_in_metadata.into_iter().map(|path| format!("metadata.{path}")));
         if let Some(schema) = &kind.definition().schema {
             let mut whole = Value::Object(fields);
             prune(&mut whole, schema, "", unknown);
@@ -62,14 +60,14 @@ impl CustomObject {
         let mut whole = self.fields.clone();
         whole.insert("apiVersion".into(), Kind::Custom(self.kind).api_version().into());
         whole.insert("kind".into(), self.kind.definition().info.name.into());
-        // Plain data has no way not to be written.
+        // Serializing plain data cannot fail.
         whole.insert("metadata".into(), serde_json::to_value(&self.metadata).unwrap_or_default());
         Value::Object(whole)
     }
 
-    /// The value behind a path such as `.spec.replicas`.
+    /// The value at a path such as `.spec.replicas`.
     #[must_use]
-    pub fn at(&self, path: &str) -> Option<&Value> {
+    pub fn get_path(&self, path: &str) -> Option<&Value> {
         let mut parts = path.split('.').filter(|part| !part.is_empty());
         let mut value = self.fields.get(parts.next()?)?;
         for part in parts {

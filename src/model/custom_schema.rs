@@ -1,4 +1,4 @@
-//! What a structural schema does to an object: fields that it does not know go, defaults that it names come.
+//! Pruning and defaulting of custom resources by their structural schema.
 //!
 //! Source: `apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting}`.
 
@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrArray, JSONSchemaPropsOrBool};
 
-/// What every object has at its top, and an embedded one too.
+/// Fields that are always allowed at the root and in embedded resources.
 const OBJECT_FIELDS: [&str; 3] = ["apiVersion", "kind", "metadata"];
 
 /// The schema of the elements of a list.
@@ -30,9 +30,8 @@ pub fn field<'s>(schema: &'s JSONSchemaProps, name: &str) -> Option<&'s JSONSche
     }
 }
 
-/// The path of a field below `path`.
 #[must_use]
-pub fn below(path: &str, name: &str) -> String {
+pub fn child_path(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
 }
 
@@ -51,12 +50,12 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
             let is_object = path.is_empty() || schema.x_kubernetes_embedded_resource == Some(true);
             fields.retain(|name, value| match field(schema, name) {
                 Some(schema) => {
-                    prune(value, schema, &below(path, name), unknown);
+                    prune(value, schema, &child_path(path, name), unknown);
                     true
                 }
                 None if keeps_all || is_object && OBJECT_FIELDS.contains(&name.as_str()) => true,
                 None => {
-                    unknown.push(below(path, name));
+                    unknown.push(child_path(path, name));
                     false
                 }
             });
@@ -65,12 +64,11 @@ pub fn prune(value: &mut Value, schema: &JSONSchemaProps, path: &str, unknown: &
     }
 }
 
-/// Fills in the defaults that `schema` names.
-pub fn default(value: &mut Value, schema: &JSONSchemaProps) {
+pub fn apply_defaults(value: &mut Value, schema: &JSONSchemaProps) {
     match value {
         Value::Array(elements) => {
             if let Some(schema) = items(schema) {
-                elements.iter_mut().for_each(|element| default(element, schema));
+                elements.iter_mut().for_each(|element| apply_defaults(element, schema));
             }
         }
         Value::Object(fields) => {
@@ -83,7 +81,7 @@ pub fn default(value: &mut Value, schema: &JSONSchemaProps) {
             }
             for (name, value) in fields.iter_mut() {
                 if let Some(schema) = field(schema, name) {
-                    default(value, schema);
+                    apply_defaults(value, schema);
                 }
             }
         }
@@ -108,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_schema_does_not_know_goes() {
+    fn unknown_fields_are_pruned() {
         let mut value = json!({"other": 1, "spec": {"size": 1, "odd": 2, "free": {"any": 1}, "map": {"k": "v"},
             "list": [{"a": "1", "b": "2"}]}});
         let mut unknown = Vec::new();
@@ -121,10 +119,10 @@ mod tests {
     #[test]
     fn defaults_fill_in_what_is_missing_at_every_depth() {
         let mut value = json!({});
-        default(&mut value, &schema());
+        apply_defaults(&mut value, &schema());
         assert_eq!(value, json!({"spec": {"size": 3}}));
         let mut value = json!({"spec": {"size": null, "list": [{}]}});
-        default(&mut value, &schema());
+        apply_defaults(&mut value, &schema());
         assert_eq!(value, json!({"spec": {"size": 3, "list": [{"a": "x"}]}}));
     }
 }

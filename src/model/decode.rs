@@ -1,4 +1,4 @@
-//! JSON to typed objects: wrong types are told with their path, unknown fields are collected.
+//! Decoding of JSON into typed objects. Type errors carry their path; unknown fields are collected.
 
 use serde_json::Value;
 use thiserror::Error;
@@ -6,32 +6,31 @@ use thiserror::Error;
 use super::kind::Kind;
 use super::object::Object;
 
-/// A manifest that is no object.
 #[derive(Clone, Debug, Error, PartialEq, Eq)]
 #[error("{path}{}{message}", if path.is_empty() { "" } else { ": " })]
 pub struct DecodeError {
-    /// Where: `spec.containers[0].env[0].value`; empty for the whole.
+    /// The field path, such as `spec.containers[0].env[0].value`; empty for the root.
     pub path: String,
     /// What was found and expected.
     pub message: String,
 }
 
-/// Reads the object that `apiVersion` and `kind` name.
+/// Decodes an object according to its `apiVersion` and `kind`.
 ///
 /// # Errors
 /// When either is missing or no such kind is served, or when a field has the wrong type.
 pub fn decode(value: Value, unknown: &mut Vec<String>) -> Result<Object, DecodeError> {
     let text = |field: &str| value.get(field).and_then(Value::as_str).unwrap_or_default().to_owned();
     let (api_version, kind) = (text("apiVersion"), text("kind"));
-    let refused = |message: String| DecodeError { path: String::new(), message };
+    let error = |message: String| DecodeError { path: String::new(), message };
     if kind.is_empty() {
-        return Err(refused("Object 'Kind' is missing".into()));
+        return Err(error("Object 'Kind' is missing".into()));
     }
     if api_version.is_empty() {
-        return Err(refused("Object 'apiVersion' is missing".into()));
+        return Err(error("Object 'apiVersion' is missing".into()));
     }
     let Some(known) = Kind::from_gvk(&api_version, &kind) else {
-        return Err(refused(format!("no matches for kind \"{kind}\" in version \"{api_version}\"")));
+        return Err(error(format!("no matches for kind \"{kind}\" in version \"{api_version}\"")));
     };
     Object::from_value(known, value, unknown)
 }

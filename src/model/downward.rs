@@ -1,4 +1,4 @@
-//! The downward API: fields of a Pod and resources of its containers as texts.
+//! The downward API: resolves `fieldRef` and `resourceFieldRef` to strings.
 //!
 //! Models `pkg/fieldpath/fieldpath.go` and `pkg/api/v1/resource/helpers.go`.
 
@@ -10,14 +10,14 @@ use k8s_openapi::apimachinery::pkg::api::resource::Quantity as WireQuantity;
 
 use super::{Meta, Pod, Quantity};
 
-/// The text of a field; `addresses` are those of the Pod, if it has one already, and of its node.
+/// Resolves a `fieldRef`. `addresses` holds the Pod IP, if assigned, and the host IP.
 ///
 /// # Errors
-/// A path that names no field that a Pod tells of itself.
+/// If the downward API does not support the path.
 pub fn field(pod: &Pod, path: &str, addresses: (Option<IpAddr>, IpAddr)) -> Result<String, String> {
     let (pod_ip, host_ip) = addresses;
     let meta = &pod.metadata;
-    if let Some((map, key)) = subscript(path) {
+    if let Some((map, key)) = split_subscript(path) {
         return match map {
             "metadata.labels" => Ok(meta.label(key).unwrap_or_default().to_owned()),
             "metadata.annotations" => Ok(meta.annotation(key).unwrap_or_default().to_owned()),
@@ -28,8 +28,8 @@ pub fn field(pod: &Pod, path: &str, addresses: (Option<IpAddr>, IpAddr)) -> Resu
         "metadata.name" => meta.name().to_owned(),
         "metadata.namespace" => meta.namespace().to_owned(),
         "metadata.uid" => meta.uid().to_owned(),
-        "metadata.labels" => lines(meta.labels.as_ref()),
-        "metadata.annotations" => lines(meta.annotations.as_ref()),
+        "metadata.labels" => format_map(meta.labels.as_ref()),
+        "metadata.annotations" => format_map(meta.annotations.as_ref()),
         "spec.nodeName" => pod.node_name().to_owned(),
         "spec.serviceAccountName" => pod.spec.service_account_name.clone().unwrap_or_default(),
         "status.hostIP" | "status.hostIPs" => host_ip.to_string(),
@@ -38,30 +38,30 @@ pub fn field(pod: &Pod, path: &str, addresses: (Option<IpAddr>, IpAddr)) -> Resu
     })
 }
 
-/// `metadata.labels['app']` taken apart.
-fn subscript(path: &str) -> Option<(&str, &str)> {
+/// Splits `metadata.labels['app']` into map and key.
+fn split_subscript(path: &str) -> Option<(&str, &str)> {
     let (map, rest) = path.split_once("['")?;
     Some((map, rest.strip_suffix("']")?))
 }
 
 /// `app="web"`, one per line.
-fn lines(map: Option<&BTreeMap<String, String>>) -> String {
+fn format_map(map: Option<&BTreeMap<String, String>>) -> String {
     let line = |(key, value): (&String, &String)| format!("{key}={value:?}");
     map.into_iter().flatten().map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// The container of that name.
+/// Finds a regular or init container by name.
 #[must_use]
 pub fn container<'a>(pod: &'a Pod, name: &str) -> Option<&'a Container> {
     let inits = pod.spec.init_containers.as_deref().unwrap_or_default();
     pod.spec.containers.iter().chain(inits).find(|container| container.name == name)
 }
 
-/// An amount in a container's resources (`limits.cpu`), in units of `divisor` and rounded up. A limit that is not set is what
-/// the node can give.
+/// Resolves a `resourceFieldRef` (`limits.cpu`) in units of `divisor`, rounded up. An unset limit defaults to the node's
+/// allocatable amount.
 ///
 /// # Errors
-/// A resource that the downward API does not tell, or an amount that cannot be read.
+/// If the resource is unsupported or a quantity is invalid.
 pub fn resource(
     container: &Container,
     path: &str,
@@ -102,11 +102,11 @@ mod tests {
         let object = Object::from_value(Kind::Pod, value, &mut Vec::new()).unwrap();
         let pod = object.get::<Pod>().unwrap();
         let addresses = (Some(IpAddr::from([10, 244, 1, 2])), IpAddr::from([192, 168, 56, 11]));
-        let shown = |path| field(pod, path, addresses);
-        assert_eq!(shown("metadata.labels"), Ok("a=\"1\"\nb=\"two\"".to_owned()));
-        assert_eq!(shown("metadata.labels['b']"), Ok("two".to_owned()));
-        assert_eq!(shown("status.podIP"), Ok("10.244.1.2".to_owned()));
-        assert!(shown("spec.priority").is_err());
+        let resolve = |path| field(pod, path, addresses);
+        assert_eq!(resolve("metadata.labels"), Ok("a=\"1\"\nb=\"two\"".to_owned()));
+        assert_eq!(resolve("metadata.labels['b']"), Ok("two".to_owned()));
+        assert_eq!(resolve("status.podIP"), Ok("10.244.1.2".to_owned()));
+        assert!(resolve("spec.priority").is_err());
         let container = container(pod, "c").unwrap();
         let allocatable = BTreeMap::from([("memory".to_owned(), "4Gi".to_owned())]);
         let amount = |path, divisor: &str| resource(container, path, Some(&WireQuantity(divisor.into())), &allocatable);

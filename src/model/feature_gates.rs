@@ -1,4 +1,4 @@
-//! Feature gates: what of v1.36 is there but not switched on.
+//! Feature gates: features of v1.36 that are off by default.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

@@ -1,31 +1,26 @@
-//! `status.phase!=Running,spec.nodeName=node-1`: which objects, by what their fields say.
+//! Field selectors, such as `status.phase!=Running,spec.nodeName=node-1`.
 //!
-//! Models `pkg/fields` of apimachinery. Which fields a kind offers is the registry's business.
+//! Models `pkg/fields` of apimachinery. The registry decides which fields each kind supports.
 
 use std::borrow::Cow;
 use std::fmt;
 
-/// Why a text is no field selector, or asks for a field that a kind does not offer.
+/// A syntax error in a field selector, or an unsupported field.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FieldSelectorError {
     /// A term without `=`, `==` or `!=`.
     #[error("invalid selector: '{selector}'; can't understand '{term}'")]
-    Term {
-        /// The whole text.
-        selector: String,
-        /// What could not be read.
-        term: String,
-    },
-    /// A backslash before something that needs none.
+    Term { selector: String, term: String },
+    /// An invalid escape sequence.
     #[error("invalid field selector: invalid escape sequence: {0}")]
     Escape(String),
-    /// `=` inside a value; upstream prints the number of the character.
+    /// An unescaped `=` in a value; upstream prints the character's code.
     #[error("invalid field selector: unescaped character in value: {}", u32::from(*.0))]
     Unescaped(char),
-    /// A built-in kind with a list of its own does not offer the field.
+    /// Unsupported field, for a kind with selectable fields of its own.
     #[error("field label not supported: {0}")]
     NotSupported(String),
-    /// A kind that offers only the two fields of every object.
+    /// Unsupported field, for a kind that supports only name and namespace.
     #[error("\"{0}\" is not a known field selector: only \"metadata.name\", \"metadata.namespace\"")]
     NotKnown(String),
 }
@@ -35,23 +30,19 @@ pub enum FieldSelectorError {
 pub struct FieldTerm {
     /// Path of the field, as in `spec.nodeName`.
     pub field: String,
-    /// What it must, or must not, be.
     pub value: String,
     /// Whether the field must differ from the value.
     pub is_negated: bool,
 }
 
-/// All terms must hold; none selects everything.
+/// A conjunction of terms; an empty selector matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FieldSelector {
     terms: Vec<FieldTerm>,
 }
 
 impl FieldSelector {
-    /// Reads the text of `--field-selector`.
-    ///
-    /// # Errors
-    /// In the words of `fields.ParseSelector`.
+    /// Parses the value of `--field-selector`, with the error messages of `fields.ParseSelector`.
     pub fn parse(selector: &str) -> Result<Self, FieldSelectorError> {
         let mut parts = split_terms(selector);
         parts.sort_unstable();
@@ -63,7 +54,7 @@ impl FieldSelector {
         Ok(Self { terms: terms.collect::<Result<_, _>>()? })
     }
 
-    /// The conditions, in the order of their texts.
+    /// The terms, sorted by their source text.
     #[must_use]
     pub fn terms(&self) -> &[FieldTerm] {
         &self.terms
@@ -75,10 +66,7 @@ impl FieldSelector {
         self.terms.is_empty()
     }
 
-    /// Refuses fields outside `supported`, a list that includes the fields of every object.
-    ///
-    /// # Errors
-    /// `field label not supported: …`, or the longer text when `supported` is no more than those of every object.
+    /// Rejects fields that are not in `supported`, which must include the common metadata fields.
     pub fn check(&self, supported: &[&str]) -> Result<(), FieldSelectorError> {
         let only_metadata = supported.iter().all(|field| matches!(*field, "metadata.name" | "metadata.namespace"));
         match self.terms.iter().find(|term| !supported.contains(&term.field.as_str())) {
@@ -88,12 +76,12 @@ impl FieldSelector {
         }
     }
 
-    /// Whether an object is selected whose fields are what `lookup` says; an absent field is the empty text.
+    /// Whether the object whose fields `lookup` returns matches; an absent field counts as the empty string.
     pub fn matches<'o>(&self, mut lookup: impl FnMut(&str) -> Option<Cow<'o, str>>) -> bool {
         self.terms.iter().all(|term| (lookup(&term.field).unwrap_or_default() == term.value) != term.is_negated)
     }
 
-    /// The value that `field` must have, if one is demanded: lists by node name take a short cut.
+    /// The value that `field` must equal, if any. Enables the fast path for lists by node name.
     #[must_use]
     pub fn required_value(&self, field: &str) -> Option<&str> {
         self.terms.iter().find(|term| term.field == field && !term.is_negated).map(|term| term.value.as_str())
@@ -111,13 +99,13 @@ impl fmt::Display for FieldSelector {
     }
 }
 
-/// Cuts at commas that no backslash protects.
+/// Splits at unescaped commas.
 fn split_terms(selector: &str) -> Vec<&str> {
-    let mut protected = false;
+    let mut is_escaped = false;
     selector
-        .split(|letter| {
-            let cut = letter == ',' && !protected;
-            protected = letter == '\\' && !protected;
+        .split(|ch| {
+            let cut = ch == ',' && !is_escaped;
+            is_escaped = ch == '\\' && !is_escaped;
             cut
         })
         .collect()
@@ -137,20 +125,20 @@ fn escape(value: &str) -> String {
 }
 
 fn unescape(value: &str) -> Result<String, FieldSelectorError> {
-    let mut letters = value.chars();
-    let mut plain = String::with_capacity(value.len());
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\\' => match letters.next() {
-                Some(escaped @ ('\\' | ',' | '=')) => plain.push(escaped),
+    let mut chars = value.chars();
+    let mut unescaped = String::with_capacity(value.len());
+    while let Some(ch) = chars.next() {
+        match ch {
+            '\\' => match chars.next() {
+                Some(escaped @ ('\\' | ',' | '=')) => unescaped.push(escaped),
                 Some(other) => return Err(FieldSelectorError::Escape(format!("\\{other}"))),
                 None => return Err(FieldSelectorError::Escape("\\".into())),
             },
-            ',' | '=' => return Err(FieldSelectorError::Unescaped(letter)),
-            _ => plain.push(letter),
+            ',' | '=' => return Err(FieldSelectorError::Unescaped(ch)),
+            _ => unescaped.push(ch),
         }
     }
-    Ok(plain)
+    Ok(unescaped)
 }
 
 #[cfg(test)]
@@ -172,10 +160,10 @@ mod tests {
 
     #[test]
     fn errors_and_printing_are_those_of_apimachinery() {
-        let refused = |text| FieldSelector::parse(text).unwrap_err().to_string();
-        assert_eq!(refused("a=b,c"), "invalid selector: 'a=b,c'; can't understand 'c'");
-        assert_eq!(refused("a=b=c"), "invalid field selector: unescaped character in value: 61");
-        assert_eq!(refused(r"a=b\c"), r"invalid field selector: invalid escape sequence: \c");
+        let parse_error = |text| FieldSelector::parse(text).unwrap_err().to_string();
+        assert_eq!(parse_error("a=b,c"), "invalid selector: 'a=b,c'; can't understand 'c'");
+        assert_eq!(parse_error("a=b=c"), "invalid field selector: unescaped character in value: 61");
+        assert_eq!(parse_error(r"a=b\c"), r"invalid field selector: invalid escape sequence: \c");
         let selector = FieldSelector::parse(r"spec.x!=a\,b,metadata.name=n").unwrap();
         assert_eq!(selector.to_string(), r"metadata.name=n,spec.x!=a\,b");
         assert_eq!(selector.required_value("metadata.name"), Some("n"));

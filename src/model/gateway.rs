@@ -1,6 +1,6 @@
-//! `gateway.networking.k8s.io/v1`: as much of Gateways and HTTPRoutes as a controller reads of them.
+//! Gateway API types (`gateway.networking.k8s.io/v1`), limited to the fields that the controller reads.
 //!
-//! They are custom resources: their definitions come with the add-on `gateway-api`, and hold what they may look like.
+//! They are custom resources; the `gateway-api` add-on installs their CRDs and schemas.
 
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -8,53 +8,43 @@ use serde::de::DeserializeOwned;
 use super::metav1::LabelSelector;
 use super::object::Object;
 
-/// Their group.
 pub const GROUP: &str = "gateway.networking.k8s.io";
 
-/// The `spec` of a custom object; empty where it cannot be read, which its schema rules out.
+/// Decodes the `spec` of a custom object. Returns the default on failure, which the schema rules out.
 #[must_use]
 pub fn spec<T: DeserializeOwned + Default>(object: &Object) -> T {
     let Object::Custom(object) = object else { return T::default() };
-    object.at("spec").cloned().and_then(|spec| crate::from_value(spec).ok()).unwrap_or_default()
+    object.get_path("spec").cloned().and_then(|spec| crate::from_value(spec).ok()).unwrap_or_default()
 }
 
-/// A GatewayClass.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct GatewayClassSpec {
-    /// Who follows Gateways of this class.
+    /// The controller that manages Gateways of this class.
     pub controller_name: String,
 }
 
-/// A Gateway.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct GatewaySpec {
-    /// Its class.
     pub gateway_class_name: String,
-    /// Its ports.
     pub listeners: Vec<Listener>,
 }
 
-/// A port of a Gateway, for a host or for all.
+/// A port on which a Gateway accepts traffic.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Listener {
-    /// Its name.
     pub name: String,
-    /// The host; every one when absent.
+    /// `None` matches every host.
     pub hostname: Option<String>,
-    /// The port.
     pub port: u16,
     /// `HTTP`, `HTTPS`…
     pub protocol: String,
-    /// How TLS ends here.
     pub tls: Option<ListenerTls>,
-    /// Which routes may join.
     pub allowed_routes: AllowedRoutes,
 }
 
-/// How TLS ends at a listener.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct ListenerTls {
@@ -64,23 +54,22 @@ pub struct ListenerTls {
     pub certificate_refs: Vec<Reference>,
 }
 
-/// Which routes may join a listener.
+/// Which routes may attach to a listener.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct AllowedRoutes {
-    /// Of which namespaces.
     pub namespaces: RouteNamespaces,
-    /// Of which kinds; those of its protocol when there are none.
+    /// If empty, the route kinds that suit the listener's protocol.
     pub kinds: Vec<Reference>,
 }
 
-/// Namespaces whose routes may join.
+/// Namespaces whose routes may attach.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct RouteNamespaces {
     /// `Same`, `All` or `Selector`.
     pub from: Option<String>,
-    /// Which, when they are selected.
+    /// Used when `from` is `Selector`.
     pub selector: Option<LabelSelector>,
 }
 
@@ -90,79 +79,66 @@ pub struct RouteNamespaces {
 pub struct Reference {
     /// The group; empty for core.
     pub group: Option<String>,
-    /// The kind.
     pub kind: Option<String>,
-    /// The namespace; that of whoever refers when absent.
+    /// Defaults to the namespace of the referring object.
     pub namespace: Option<String>,
-    /// The name.
     pub name: String,
     /// The listener of a Gateway.
     pub section_name: Option<String>,
-    /// The port.
     pub port: Option<u16>,
 }
 
-/// An HTTPRoute.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct HttpRouteSpec {
-    /// The Gateways that it joins.
+    /// The Gateways that the route attaches to.
     pub parent_refs: Vec<Reference>,
-    /// The hosts that it is for; all when there are none.
+    /// Empty matches every host.
     pub hostnames: Vec<String>,
-    /// Its rules.
     pub rules: Vec<HttpRouteRule>,
 }
 
-/// One rule of an HTTPRoute.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct HttpRouteRule {
-    /// What it takes: any of these, everything when there are none.
+    /// The rule applies if any entry matches, or if the list is empty.
     pub matches: Vec<HttpRouteMatch>,
-    /// What is changed on the way.
     pub filters: Vec<HttpRouteFilter>,
-    /// Where it leads, by weight.
+    /// Traffic is split between the backends by weight.
     pub backend_refs: Vec<BackendRef>,
-    /// How long answers may take.
     pub timeouts: Option<HttpRouteTimeouts>,
 }
 
-/// What a rule takes: all that is named must fit.
+/// Conditions on a request, all of which must hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct HttpRouteMatch {
-    /// The path.
     pub path: Option<Pattern>,
-    /// Headers.
     pub headers: Vec<Pattern>,
-    /// Parameters of the query.
     pub query_params: Vec<Pattern>,
     /// `GET`, `POST`…
     pub method: Option<String>,
 }
 
-/// A text that is wanted.
+/// A path, header or query parameter match; also a header to set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct Pattern {
     /// `Exact`, `PathPrefix`, `RegularExpression`.
     #[serde(rename = "type")]
     pub type_: Option<String>,
-    /// Of which header or parameter.
+    /// The name of the header or query parameter.
     pub name: String,
-    /// The text.
     pub value: String,
 }
 
-/// Where a rule leads.
+/// A weighted backend of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct BackendRef {
     /// The Service.
     #[serde(flatten)]
     pub to: Reference,
-    /// Its share.
     pub weight: u32,
 }
 
@@ -172,79 +148,65 @@ impl Default for BackendRef {
     }
 }
 
-/// What is changed on the way.
+/// A modification of the request or response.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct HttpRouteFilter {
-    /// Which of them it is.
     #[serde(rename = "type")]
     pub type_: String,
-    /// Headers of the request.
     pub request_header_modifier: Option<HeaderModifier>,
-    /// Headers of the answer.
     pub response_header_modifier: Option<HeaderModifier>,
-    /// The client is sent elsewhere.
     pub request_redirect: Option<RequestRedirect>,
-    /// The endpoint is asked for something else.
     #[serde(rename = "urlRewrite")]
     pub url_rewrite: Option<RequestRedirect>,
 }
 
-/// Headers that are changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct HeaderModifier {
-    /// These replace what is there.
+    /// Headers to overwrite.
     pub set: Vec<Pattern>,
-    /// These come beside it.
+    /// Headers to append.
     pub add: Vec<Pattern>,
-    /// These go.
     pub remove: Vec<String>,
 }
 
-/// Another URL.
+/// The target of a redirect or URL rewrite.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct RequestRedirect {
     /// `http` or `https`.
     pub scheme: Option<String>,
-    /// The host.
     pub hostname: Option<String>,
-    /// The port.
     pub port: Option<u16>,
-    /// The path.
     pub path: Option<PathModifier>,
     /// 301 or 302.
     pub status_code: Option<u16>,
 }
 
-/// Another path.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct PathModifier {
-    /// In the place of the whole path.
     pub replace_full_path: Option<String>,
-    /// In the place of the prefix that has fitted.
+    /// Replaces the matched path prefix.
     pub replace_prefix_match: Option<String>,
 }
 
-/// How long answers may take.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct HttpRouteTimeouts {
-    /// From the request to the answer, `10s`.
+    /// Timeout for the whole request, such as `10s`.
     pub request: Option<String>,
-    /// The same for one attempt.
+    /// Timeout for a single attempt to a backend.
     pub backend_request: Option<String>,
 }
 
-/// A ReferenceGrant: who may refer to what of its namespace.
+/// Permits references from other namespaces to objects in the grant's namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct ReferenceGrantSpec {
-    /// Who.
     pub from: Vec<Reference>,
-    /// To what; everything of the kind where no name stands.
+    /// An entry without a name covers every object of its kind.
     pub to: Vec<Reference>,
 }
 

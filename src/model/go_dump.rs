@@ -1,8 +1,8 @@
-//! Objects as Go prints them for a hash: the names that Kubernetes makes from hashes depend on it to the letter.
+//! Go's deep-print format for hashing objects. Hash-derived names match Kubernetes only if the output is byte-exact.
 //!
-//! Models `pkg/util/hash/hash.go` and `k8s.io/utils/dump`, `ForHash`: go-spew's `%#v` with sorted keys, without methods and without
-//! addresses. The types and the order of their fields stand in `assets/kubernetes/go-types.txt`. What is absent is Go's zero
-//! value, and an empty list is a missing one, as after a trip through protobuf.
+//! Models `pkg/util/hash/hash.go` and `k8s.io/utils/dump`, `ForHash`: go-spew's `%#v` with sorted keys, without methods and
+//! addresses. Types and field order come from `assets/kubernetes/go-types.txt`. Absent fields print as Go's zero value and
+//! empty lists as nil, as after a protobuf round trip.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -15,89 +15,87 @@ use super::quantity::Quantity;
 const TABLE: &str = include_str!("../../assets/kubernetes/go-types.txt");
 /// The letters of generated names. Source: `k8s.io/apimachinery/pkg/util/rand`, `SafeEncodeString`.
 const ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
-/// A time that was never set.
 const ZERO_TIME: &str = "{Time:(time.Time){wall:(uint64)0 ext:(int64)0 loc:(*time.Location)<nil>}}";
 
-/// A type by its name.
-enum Shape {
-    /// Its fields: name, JSON name (`-` for an embedded one), type.
+enum GoType {
+    /// For each field: Go name, JSON name (`-` if embedded), type.
     Struct(Vec<[&'static str; 3]>),
-    /// The type that it is another name of.
+    /// The underlying type.
     Alias(&'static str),
 }
 
-fn table() -> &'static BTreeMap<&'static str, Shape> {
-    static TYPES: OnceLock<BTreeMap<&'static str, Shape>> = OnceLock::new();
-    TYPES.get_or_init(|| TABLE.lines().filter_map(line).collect())
+fn table() -> &'static BTreeMap<&'static str, GoType> {
+    static TYPES: OnceLock<BTreeMap<&'static str, GoType>> = OnceLock::new();
+    TYPES.get_or_init(|| TABLE.lines().filter_map(parse_line).collect())
 }
 
-fn line(line: &'static str) -> Option<(&'static str, Shape)> {
+fn parse_line(line: &'static str) -> Option<(&'static str, GoType)> {
     if line.starts_with('#') {
         return None;
     }
     if let Some((name, target)) = line.split_once(" = ") {
-        return Some((name, Shape::Alias(target)));
+        return Some((name, GoType::Alias(target)));
     }
     let (name, fields) = line.split_once(": ")?;
     let field = |text: &'static str| {
         let mut words = text.split(' ');
         Some([words.next()?, words.next()?, words.next()?])
     };
-    Some((name, Shape::Struct(fields.split(", ").filter_map(field).collect())))
+    Some((name, GoType::Struct(fields.split(", ").filter_map(field).collect())))
 }
 
-/// `value`, which is of the Go type `of` (`v1.PodTemplateSpec`), as it goes into a hash.
+/// Prints `value` as `go_type` (such as `v1.PodTemplateSpec`) for hashing.
 #[must_use]
-pub fn dump(of: &str, value: &Value) -> String {
+pub fn dump(go_type: &str, value: &Value) -> String {
     let mut out = String::new();
-    write(&mut out, of, value, true);
+    write(&mut out, go_type, value, true);
     out
 }
 
-/// Appends a value; `typed` when its type stands before it.
-fn write(out: &mut String, of: &str, value: &Value, typed: bool) {
-    let open = |out: &mut String| {
-        if typed {
-            out.extend(["(", of, ")"]);
+/// Appends a value, prefixed with `(type)` if `with_type` is set.
+fn write(out: &mut String, go_type: &str, value: &Value, with_type: bool) {
+    let write_type = |out: &mut String| {
+        if with_type {
+            out.extend(["(", go_type, ")"]);
         }
     };
-    if let Some(target) = of.strip_prefix('*') {
+    if let Some(target) = go_type.strip_prefix('*') {
         match value {
             Value::Null => {
-                open(out);
+                write_type(out);
                 out.push_str("<nil>");
             }
             _ => {
-                out.push_str(if typed { "" } else { "<*>" });
-                open(out);
+                out.push_str(if with_type { "" } else { "<*>" });
+                write_type(out);
                 write(out, target, value, false);
             }
         }
         return;
     }
-    open(out);
-    if let Some(Shape::Struct(fields)) = table().get(of) {
+    write_type(out);
+    if let Some(GoType::Struct(fields)) = table().get(go_type) {
         return write_struct(out, fields, value);
     }
-    let plain = match table().get(of) {
-        Some(Shape::Alias(target)) => target,
-        _ => of,
+    let underlying = match table().get(go_type) {
+        Some(GoType::Alias(target)) => target,
+        _ => go_type,
     };
-    if let Some(element) = plain.strip_prefix("[]") {
+    if let Some(element) = underlying.strip_prefix("[]") {
         write_list(out, element, value);
-    } else if let Some((_, element)) = plain.strip_prefix("map[").and_then(|rest| rest.split_once(']')) {
+    } else if let Some((_, element)) = underlying.strip_prefix("map[").and_then(|rest| rest.split_once(']')) {
         write_map(out, element, value);
     } else {
-        write_scalar(out, plain, value);
+        write_scalar(out, underlying, value);
     }
 }
 
 fn write_struct(out: &mut String, fields: &[[&str; 3]], value: &Value) {
     out.push('{');
-    for (index, [name, json, of]) in fields.iter().enumerate() {
+    for (index, [name, json, go_type]) in fields.iter().enumerate() {
         out.push_str(if index > 0 { " " } else { "" });
         out.extend([*name, ":"]);
-        write(out, of, if *json == "-" { value } else { value.get(*json).unwrap_or(&Value::Null) }, true);
+        write(out, go_type, if *json == "-" { value } else { value.get(*json).unwrap_or(&Value::Null) }, true);
     }
     out.push('}');
 }
@@ -126,8 +124,8 @@ fn write_map(out: &mut String, element: &str, value: &Value) {
     out.push(']');
 }
 
-fn write_scalar(out: &mut String, of: &str, value: &Value) {
-    match (of, value) {
+fn write_scalar(out: &mut String, go_type: &str, value: &Value) {
+    match (go_type, value) {
         ("resource.Quantity", _) => write_quantity(out, value),
         ("v1.Time" | "v1.MicroTime", _) => out.push_str(ZERO_TIME),
         ("intstr.IntOrString", Value::String(text)) => {
@@ -135,7 +133,7 @@ fn write_scalar(out: &mut String, of: &str, value: &Value) {
         }
         ("intstr.IntOrString", _) => {
             let number = value.as_i64().unwrap_or(0);
-            // Writing to a string has no way to fail.
+            // Writing to a `String` cannot fail.
             let _ = write!(out, "{{Type:(intstr.Type)0 IntVal:(int32){number} StrVal:(string)}}");
         }
         ("bool", _) => out.push_str(if value.as_bool() == Some(true) { "true" } else { "false" }),
@@ -151,11 +149,11 @@ fn write_scalar(out: &mut String, of: &str, value: &Value) {
 fn write_quantity(out: &mut String, value: &Value) {
     let text = value.as_str().unwrap_or_default();
     let text = Quantity::parse(text).map_or_else(|_| text.to_owned(), |quantity| quantity.to_string());
-    let end = text.find(|letter: char| !letter.is_ascii_digit() && letter != '-').unwrap_or(text.len());
+    let end = text.find(|ch: char| !ch.is_ascii_digit() && ch != '-').unwrap_or(text.len());
     let (digits, suffix) = text.split_at(end);
     let number: i64 = digits.parse().unwrap_or(0);
     let binary = ["Ki", "Mi", "Gi", "Ti", "Pi", "Ei"].iter().position(|one| *one == suffix);
-    let (number, scale, kept, format) = match binary {
+    let (number, scale, is_cached, format) = match binary {
         Some(power) => (number.wrapping_shl(10 * (power as u32 + 1)), 0, number & 7 != 0, "BinarySI"),
         None => {
             let scales =
@@ -164,27 +162,27 @@ fn write_quantity(out: &mut String, value: &Value) {
             (number, scale, digits == "0" || !digits.ends_with("000"), "DecimalSI")
         }
     };
-    let kept = if kept { text.as_str() } else { "" };
+    let cached_text = if is_cached { text.as_str() } else { "" };
     let _ = write!(
         out,
         "{{i:(resource.int64Amount){{value:(int64){number} scale:(resource.Scale){scale}}} \
-         d:(resource.infDecAmount){{Dec:(*inf.Dec)<nil>}} s:(string){kept} Format:(resource.Format){format}}}"
+         d:(resource.infDecAmount){{Dec:(*inf.Dec)<nil>}} s:(string){cached_text} Format:(resource.Format){format}}}"
     );
 }
 
-/// FNV-1a of 32 bits.
+/// 32-bit FNV-1a.
 #[must_use]
 pub fn fnv32a(bytes: &[u8]) -> u32 {
     bytes.iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(*byte)).wrapping_mul(0x0100_0193))
 }
 
-/// FNV-1 of 32 bits: the same two steps the other way round.
+/// 32-bit FNV-1.
 #[must_use]
 pub fn fnv32(bytes: &[u8]) -> u32 {
     bytes.iter().fold(0x811c_9dc5_u32, |hash, byte| hash.wrapping_mul(0x0100_0193) ^ u32::from(*byte))
 }
 
-/// FNV-1a of 128 bits.
+/// 128-bit FNV-1a.
 #[must_use]
 pub fn fnv128a(bytes: &[u8]) -> u128 {
     let fold =
@@ -192,7 +190,7 @@ pub fn fnv128a(bytes: &[u8]) -> u128 {
     bytes.iter().fold(0x6c62_272e_07bb_0142_62b8_2175_6295_c58d, fold)
 }
 
-/// A number in letters that make no words.
+/// Go's `SafeEncodeString` of a decimal number: an alphabet without vowels, so that no words form.
 #[must_use]
 pub fn safe_encode(number: u32) -> String {
     number.to_string().bytes().map(|byte| ALPHABET[usize::from(byte) % ALPHABET.len()] as char).collect()
@@ -221,7 +219,7 @@ mod tests {
 
     #[test]
     fn quantities_and_ports_are_printed_with_their_inner_parts() {
-        let dumped = |of: &str, value: Value| dump(of, &value);
+        let dumped = |go_type: &str, value: Value| dump(go_type, &value);
         let mebi = "(resource.Quantity){i:(resource.int64Amount){value:(int64)67108864 scale:(resource.Scale)0} \
                     d:(resource.infDecAmount){Dec:(*inf.Dec)<nil>} s:(string) Format:(resource.Format)BinarySI}";
         assert_eq!(dumped("resource.Quantity", json!("64Mi")), mebi);

@@ -1,4 +1,4 @@
-//! JSON as `sigs.k8s.io/json` reads it: of fields that stand twice the last one counts, and each is told with its path.
+//! JSON parsing as in `sigs.k8s.io/json`: the last of duplicate fields wins, and their paths are reported.
 
 use std::cell::RefCell;
 use std::fmt;
@@ -6,44 +6,38 @@ use std::fmt;
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 
-/// A text that was read.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Parsed {
-    /// What it says.
     pub value: Value,
-    /// The paths of fields that stood more than once, in the order in which they were met: `spec.containers[0].name`.
+    /// Paths of duplicate fields in document order, such as `spec.containers[0].name`.
     pub duplicates: Vec<String>,
 }
 
-/// Reads a text.
-///
-/// # Errors
-/// When it is not JSON.
 pub fn parse(text: &str) -> Result<Parsed, serde_json::Error> {
     let duplicates = RefCell::new(Vec::new());
     let mut deserializer = serde_json::Deserializer::from_str(text);
-    let value = Place { path: String::new(), duplicates: &duplicates }.deserialize(&mut deserializer)?;
+    let value = PathSeed { path: String::new(), duplicates: &duplicates }.deserialize(&mut deserializer)?;
     deserializer.end()?;
     Ok(Parsed { value, duplicates: duplicates.into_inner() })
 }
 
-/// Where a value stands.
-struct Place<'d> {
+/// Deserializes a value while tracking its path.
+struct PathSeed<'d> {
     path: String,
     duplicates: &'d RefCell<Vec<String>>,
 }
 
-impl Place<'_> {
-    fn below(&self, step: &str) -> Self {
-        Place { path: format!("{}{step}", self.path), duplicates: self.duplicates }
+impl PathSeed<'_> {
+    fn child(&self, step: &str) -> Self {
+        PathSeed { path: format!("{}{step}", self.path), duplicates: self.duplicates }
     }
 
     fn field(&self, name: &str) -> Self {
-        if self.path.is_empty() { self.below(name) } else { self.below(&format!(".{name}")) }
+        if self.path.is_empty() { self.child(name) } else { self.child(&format!(".{name}")) }
     }
 }
 
-impl<'de> DeserializeSeed<'de> for Place<'_> {
+impl<'de> DeserializeSeed<'de> for PathSeed<'_> {
     type Value = Value;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Value, D::Error> {
@@ -51,7 +45,7 @@ impl<'de> DeserializeSeed<'de> for Place<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Place<'_> {
+impl<'de> Visitor<'de> for PathSeed<'_> {
     type Value = Value;
 
     fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -88,7 +82,7 @@ impl<'de> Visitor<'de> for Place<'_> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
         let mut list = Vec::new();
-        while let Some(item) = items.next_element_seed(self.below(&format!("[{}]", list.len())))? {
+        while let Some(item) = items.next_element_seed(self.child(&format!("[{}]", list.len())))? {
             list.push(item);
         }
         Ok(Value::Array(list))
@@ -97,11 +91,11 @@ impl<'de> Visitor<'de> for Place<'_> {
     fn visit_map<A: MapAccess<'de>>(self, mut entries: A) -> Result<Value, A::Error> {
         let mut map = Map::new();
         while let Some(name) = entries.next_key::<String>()? {
-            let place = self.field(&name);
-            if map.contains_key(&name) && !self.duplicates.borrow().contains(&place.path) {
-                self.duplicates.borrow_mut().push(place.path.clone());
+            let seed = self.field(&name);
+            if map.contains_key(&name) && !self.duplicates.borrow().contains(&seed.path) {
+                self.duplicates.borrow_mut().push(seed.path.clone());
             }
-            let value = entries.next_value_seed(place)?;
+            let value = entries.next_value_seed(seed)?;
             map.insert(name, value);
         }
         Ok(Value::Object(map))
@@ -115,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_of_two_fields_counts_and_both_are_told() {
+    fn last_duplicate_wins_and_is_reported() {
         let text = r#"{"spec":{"replicas":1,"replicas":2,"containers":[{"name":"a","name":"b"}]},"spec":{"x":null}}"#;
         let parsed = parse(text).unwrap();
         assert_eq!(parsed.duplicates, ["spec.replicas", "spec.containers[0].name", "spec"]);

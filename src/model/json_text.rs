@@ -1,6 +1,6 @@
 //! JSON as Go's `encoding/json` writes it: keys sorted, `<`, `>` and `&` escaped, floats in Go's notation.
 //!
-//! Compact in annotations and on the wire, indented by four blanks after `-o json`.
+//! Compact in annotations and on the wire, indented by four spaces for `-o json`.
 
 use serde_json::Value;
 
@@ -8,35 +8,35 @@ use super::yaml::number_text;
 
 const INDENT: usize = 4;
 
-/// Without any blanks, as in `kubectl.kubernetes.io/last-applied-configuration`.
+/// Encodes without whitespace, as in `kubectl.kubernetes.io/last-applied-configuration`.
 #[must_use]
 pub fn compact(value: &Value) -> String {
     match value {
         Value::Array(items) => format!("[{}]", items.iter().map(compact).collect::<Vec<_>>().join(",")),
         Value::Object(pairs) => {
-            let pair = |(key, value): (&String, &Value)| format!("{}:{}", quoted(key), compact(value));
+            let pair = |(key, value): (&String, &Value)| format!("{}:{}", quote(key), compact(value));
             format!("{{{}}}", pairs.iter().map(pair).collect::<Vec<_>>().join(","))
         }
-        scalar => leaf(scalar),
+        scalar => format_scalar(scalar),
     }
 }
 
-/// One value per line, as after `-o json`, with a newline at the end.
+/// Encodes like `-o json`, with a trailing newline.
 #[must_use]
 pub fn pretty(value: &Value) -> String {
     let mut text = String::new();
-    indented(&mut text, value, 0);
+    write_indented(&mut text, value, 0);
     text.push('\n');
     text
 }
 
-fn indented(text: &mut String, value: &Value, depth: usize) {
+fn write_indented(text: &mut String, value: &Value, depth: usize) {
     let (open, close, count) = match value {
         Value::Array(items) if !items.is_empty() => ('[', ']', items.len()),
         Value::Object(pairs) if !pairs.is_empty() => ('{', '}', pairs.len()),
         Value::Array(_) => return text.push_str("[]"),
         Value::Object(_) => return text.push_str("{}"),
-        scalar => return text.push_str(&leaf(scalar)),
+        scalar => return text.push_str(&format_scalar(scalar)),
     };
     let new_line = |text: &mut String, depth: usize| {
         text.push('\n');
@@ -48,10 +48,10 @@ fn indented(text: &mut String, value: &Value, depth: usize) {
     for (index, (key, item)) in items.chain(pairs).enumerate() {
         new_line(text, depth + 1);
         if let Some(key) = key {
-            text.push_str(&quoted(key));
+            text.push_str(&quote(key));
             text.push_str(": ");
         }
-        indented(text, item, depth + 1);
+        write_indented(text, item, depth + 1);
         if index + 1 < count {
             text.push(',');
         }
@@ -60,15 +60,15 @@ fn indented(text: &mut String, value: &Value, depth: usize) {
     text.push(close);
 }
 
-fn leaf(value: &Value) -> String {
+fn format_scalar(value: &Value) -> String {
     match value {
         Value::Number(number) => number_text(number),
-        Value::String(text) => quoted(text),
+        Value::String(text) => quote(text),
         other => other.to_string(),
     }
 }
 
-fn quoted(text: &str) -> String {
+fn quote(text: &str) -> String {
     let plain = Value::from(text).to_string();
     if !plain.contains(['<', '>', '&', '\u{2028}', '\u{2029}']) {
         return plain;

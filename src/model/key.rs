@@ -5,24 +5,21 @@ use std::sync::Arc;
 
 use super::kind::Kind;
 
-/// Names one object of the cluster.
+/// Identifies an object in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ObjectKey {
-    /// What it is.
     pub kind: Kind,
-    /// Its namespace; empty when the kind has none.
+    /// Empty for cluster-scoped kinds.
     pub namespace: Arc<str>,
-    /// Its name.
     pub name: Arc<str>,
 }
 
 impl ObjectKey {
-    /// The key of `kind` `namespace/name`.
     pub fn new(kind: Kind, namespace: impl Into<Arc<str>>, name: impl Into<Arc<str>>) -> Self {
         Self { kind, namespace: namespace.into(), name: name.into() }
     }
 
-    /// `pods/default/web` or `nodes/node-1`, as causes and screens name it.
+    /// `pods/default/web` or `nodes/node-1`, as used in causes and in the UI.
     #[must_use]
     pub fn path(&self) -> String {
         format!("{}/{}", self.kind.plural(), self.namespaced_name())
@@ -37,7 +34,7 @@ impl ObjectKey {
         }
     }
 
-    /// The key behind a [`path`](Self::path).
+    /// The inverse of [`path`](Self::path).
     #[must_use]
     pub fn from_path(path: &str) -> Option<Self> {
         let mut parts = path.splitn(3, '/');
@@ -50,7 +47,7 @@ impl ObjectKey {
     }
 }
 
-/// `pod/web`, as people say it.
+/// Formats as `pod/web`.
 impl fmt::Display for ObjectKey {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(&format!("{}/{}", self.kind.info().singular, self.name))

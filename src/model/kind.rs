@@ -1,5 +1,5 @@
-//! Kinds: what is known of each before any object of it exists. A new built-in kind is a line in [`super::kinds`] and a row
-//! in [`super::kind_table`]; custom ones come from definitions.
+//! Kinds and their static metadata. A new built-in kind needs a line in [`super::kinds`] and a row in [`super::kind_table`];
+//! custom kinds come from CRDs.
 
 use std::fmt;
 
@@ -21,14 +21,12 @@ macro_rules! declare {
             Custom(CustomKind),
         }
 
-        /// The built-in kinds as numbers.
+        /// Indexes of the built-in kinds.
         enum Number { $($kind),+ }
 
-        /// The built-in kinds.
         pub(super) const BUILT_IN: &[Kind] = &[$(Kind::$kind),+];
 
         impl Kind {
-            /// What is known of it.
             #[must_use]
             pub fn info(self) -> &'static KindInfo {
                 match self {
@@ -37,7 +35,7 @@ macro_rules! declare {
                 }
             }
 
-            /// A small number of its own for each built-in kind; custom ones share the next.
+            /// A unique small index for each built-in kind; all custom kinds share the next one.
             #[must_use]
             pub fn number(self) -> u16 {
                 match self {
@@ -54,29 +52,27 @@ with_kinds!(declare);
 /// Whether objects of a kind live in a namespace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// In a namespace.
     Namespaced,
-    /// In the cluster itself.
     Cluster,
 }
 
 /// A column of a table of objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its name as the server gives it; kubectl prints it in capitals.
+    /// The name that the server returns; kubectl prints it in upper case.
     pub name: &'static str,
     /// Whether it appears only with `-o wide`.
     pub wide: bool,
 }
 
-/// What is known of a kind before any object of it exists.
+/// Static metadata of a kind.
 #[derive(Debug)]
 pub struct KindInfo {
     /// `Pod`.
     pub name: &'static str,
     /// API group; empty for the core group.
     pub group: &'static str,
-    /// `v1`; the preferred one, and the one that is stored.
+    /// The preferred and storage version, such as `v1`.
     pub version: &'static str,
     /// Other groups and versions under which the same objects are served.
     pub also: &'static [(&'static str, &'static str)],
@@ -86,13 +82,12 @@ pub struct KindInfo {
     pub singular: &'static str,
     /// `po`.
     pub short_names: &'static [&'static str],
-    /// Namespaced or not.
     pub scope: Scope,
     /// Categories such as `all`.
     pub categories: &'static [&'static str],
-    /// Subresources that the API server answers: `status`, `scale`, `binding`, `eviction`, `log`, `exec`.
+    /// Subresources that the API server serves: `status`, `scale`, `binding`, `eviction`, `log`, `exec`.
     pub subresources: &'static [&'static str],
-    /// What its keys in etcd begin with: `/registry/pods/`; empty for kinds that are asked and not stored.
+    /// The etcd key prefix, such as `/registry/pods/`; empty for virtual kinds, which are not stored.
     pub storage: &'static str,
 }
 
@@ -102,25 +97,24 @@ impl KindInfo {
         std::iter::once((self.group, self.version)).chain(self.also.iter().copied())
     }
 
-    /// Whether `apiVersion` and `kind` of a manifest name it.
+    /// Whether a manifest's `apiVersion` and `kind` refer to this kind.
     #[must_use]
-    pub fn is(&self, api_version: &str, kind: &str) -> bool {
+    pub fn matches_gvk(&self, api_version: &str, kind: &str) -> bool {
         let (group, version) = api_version.rsplit_once('/').unwrap_or(("", api_version));
         self.name == kind && self.is_served_as(group, version)
     }
 
-    /// Whether a word on kubectl's command line names it: plural, singular or short name, in any case, possibly with
-    /// `.group` or `.version.group` behind it.
+    /// Whether a kubectl resource argument refers to this kind: plural, singular or short name, case-insensitive, with an
+    /// optional `.group` or `.version.group` suffix.
     #[must_use]
-    pub fn answers_to(&self, word: &str) -> bool {
-        let word = word.to_ascii_lowercase();
-        let (name, rest) = word.split_once('.').unwrap_or((&word, ""));
+    pub fn matches_resource_arg(&self, arg: &str) -> bool {
+        let arg = arg.to_ascii_lowercase();
+        let (name, rest) = arg.split_once('.').unwrap_or((&arg, ""));
         let is_named = self.plural == name || self.singular == name || self.short_names.contains(&name);
         let is_group = |(group, version): (&str, &str)| rest == group || rest == with_group(version, group);
         is_named && (rest.is_empty() || self.served().any(is_group))
     }
 
-    /// Whether it is served under a group and version.
     #[must_use]
     pub fn is_served_as(&self, group: &str, version: &str) -> bool {
         self.served().any(|served| served == (group, version))
@@ -133,12 +127,12 @@ impl Kind {
         BUILT_IN.iter().copied().filter(|kind| kind.is_stored())
     }
 
-    /// The kinds that are asked and not stored: reviews, which are created to be answered.
-    pub fn asked() -> impl Iterator<Item = Self> {
+    /// The kinds that are never stored: reviews, where `create` only computes a response.
+    pub fn virtual_kinds() -> impl Iterator<Item = Self> {
         BUILT_IN.iter().copied().filter(|kind| !kind.is_stored())
     }
 
-    /// Whether its objects are kept.
+    /// Whether objects of this kind are persisted in etcd.
     #[must_use]
     pub fn is_stored(self) -> bool {
         !self.info().storage.is_empty()
@@ -175,7 +169,6 @@ impl Kind {
         with_group(self.info().singular, self.info().group)
     }
 
-    /// Whether its objects live in a namespace.
     #[must_use]
     pub fn is_namespaced(self) -> bool {
         self.info().scope == Scope::Namespaced
@@ -184,14 +177,13 @@ impl Kind {
     /// The built-in kind that `apiVersion` and `kind` of a manifest name.
     #[must_use]
     pub fn from_gvk(api_version: &str, kind: &str) -> Option<Self> {
-        BUILT_IN.iter().copied().find(|one| one.info().is(api_version, kind))
+        BUILT_IN.iter().copied().find(|one| one.info().matches_gvk(api_version, kind))
     }
 
-    /// The built-in kind that a word on kubectl's command line names: plural, singular or short name, in any case, possibly with
-    /// `.group` or `.version.group` behind it.
+    /// Resolves a kubectl resource argument to a built-in kind; see [`KindInfo::matches_resource_arg`].
     #[must_use]
-    pub fn from_word(word: &str) -> Option<Self> {
-        BUILT_IN.iter().copied().find(|kind| kind.info().answers_to(word))
+    pub fn from_word(arg: &str) -> Option<Self> {
+        BUILT_IN.iter().copied().find(|kind| kind.info().matches_resource_arg(arg))
     }
 }
 
@@ -199,7 +191,7 @@ fn with_group(name: &str, group: &str) -> String {
     if group.is_empty() { name.to_owned() } else { format!("{name}.{group}") }
 }
 
-/// A built-in kind is written as its name, a custom one as the definition behind it.
+/// A built-in kind serializes as its name, a custom kind as its CRD spec.
 impl Serialize for Kind {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
@@ -244,8 +236,8 @@ mod tests {
 
     #[test]
     fn kinds_are_found_by_every_name_kubectl_takes() {
-        for word in ["deploy", "deployment", "deployments", "Deployment", "deployments.apps", "deployment.v1.apps"] {
-            assert_eq!(Kind::from_word(word), Some(Kind::Deployment), "{word}");
+        for arg in ["deploy", "deployment", "deployments", "Deployment", "deployments.apps", "deployment.v1.apps"] {
+            assert_eq!(Kind::from_word(arg), Some(Kind::Deployment), "{arg}");
         }
         assert_eq!(Kind::from_word("deploy.batch"), None);
         assert_eq!(Kind::from_gvk("apps/v1", "Deployment"), Some(Kind::Deployment));

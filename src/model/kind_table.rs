@@ -8,7 +8,6 @@ const SCALE: &[&str] = &["scale", "status"];
 const ALL: &[&str] = &["all"];
 const API_EXTENSIONS: &[&str] = &["api-extensions"];
 
-/// A row of the table.
 macro_rules! row {
     ($kind:ident, $group:literal, $plural:literal, $singular:literal, $short:expr, $scope:ident, $categories:expr, $sub:expr) => {
         KindInfo {
@@ -27,7 +26,7 @@ macro_rules! row {
     };
 }
 
-/// A row of a kind that is asked and not stored.
+/// A row for a virtual kind (a review), which is not stored.
 macro_rules! asked {
     ($kind:ident, $group:literal, $plural:literal, $singular:literal, $scope:ident) => {
         KindInfo { storage: "", ..row!($kind, $group, $plural, $singular, &[], $scope, &[], &[]) }

@@ -1,8 +1,8 @@
-//! The wire type of each kind: the one list from which everything that exists once per kind is generated.
+//! The list of built-in kinds and their Rust types, from which all per-kind code is generated.
 //!
 //! The order is that of [`Kind`](super::Kind) and of the table in [`super::kind`].
 
-/// Calls the macro `$then` with `{ what was given } Kind(type), …` for every kind.
+/// Invokes the macro `$then` with `{ extra arguments } Kind(type), …`, listing every kind.
 #[macro_export]
 macro_rules! with_kinds {
     ($then:ident $(, $($given:tt)*)?) => {

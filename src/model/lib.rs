@@ -1,15 +1,15 @@
-//! The API objects and what they mean: kinds, objects, metadata, conditions, quantities, selectors, patches.
+//! The Kubernetes object model: kinds, objects, metadata, conditions, quantities, selectors, patches.
 //!
-//! The only folder that names the wire types: the rest of the house says `model::core::Node`, never `k8s_openapi`.
-//! Everything mirrors Kubernetes [`KUBERNETES_VERSION`].
+//! Only this crate imports `k8s_openapi`; other crates use its re-exports, such as `model::core::Node`. Everything mirrors
+//! Kubernetes [`KUBERNETES_VERSION`].
 //!
-//! **Invariants.** An [`Object`] is shared, never changed in place by two holders: a change clones what it touches.
-//! A [`Pod`] shares its spec and status with every copy of itself, because Pods exist by the hundred thousand.
+//! **Invariants.** An [`Object`] is shared and copy-on-write. Clones of a [`Pod`] share its spec and status, because a cluster
+//! can hold hundreds of thousands of Pods.
 //!
-//! Reading order: [`kind`], [`object`], [`pod`], [`node`], [`meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`], [`custom_kind`],
-//! [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and texts: [`quantity`], [`selector`],
-//! [`field_selector`], [`names`], [`age`], [`yaml`], [`json_read`], [`json_text`], [`patch`], [`fields`], [`jsonpath`],
-//! [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`].
+//! Reading order: [`kind`], [`object`], [`pod`], [`node`], [`meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
+//! [`custom_kind`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats:
+//! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
+//! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`].
 
 pub mod age;
 pub mod api_types;
@@ -19,7 +19,6 @@ pub mod cron;
 pub mod custom_kind;
 pub mod custom_object;
 pub mod custom_schema;
-pub mod declared_json;
 pub mod decode;
 pub mod downward;
 pub mod feature_gates;
@@ -28,11 +27,11 @@ pub mod field_selector;
 pub mod fields;
 pub mod gateway;
 pub mod go_dump;
-pub mod go_zeros;
-pub mod json_fault;
+pub mod json_error;
 pub mod json_read;
 pub mod json_text;
 pub mod jsonpath;
+pub mod jwt;
 pub mod key;
 pub mod kind;
 mod kind_table;
@@ -43,8 +42,10 @@ pub mod names;
 pub mod node;
 pub mod node_selector;
 pub mod object;
-pub mod own_spec;
+pub mod omit_empty;
+pub mod ordered_json;
 pub mod patch;
+pub mod per_pod_spec;
 pub mod pod;
 pub mod pod_phase;
 pub mod quantity;
@@ -57,7 +58,6 @@ pub mod time;
 pub mod toleration;
 pub mod unified_diff;
 pub mod value_reader;
-pub mod web_token;
 pub mod yaml;
 
 pub use custom_kind::CustomKind;
@@ -75,14 +75,14 @@ pub use resources::Resources;
 pub use selector::Selector;
 pub use value_reader::from_value;
 
-/// The version that every text, default and time of podlab follows.
+/// The Kubernetes version whose messages, defaults and timings podlab follows.
 pub const KUBERNETES_VERSION: &str = "v1.36.2";
 
 /// Bytes of a Secret.
 pub use k8s_openapi::ByteString;
 pub use k8s_openapi::apimachinery::pkg::runtime::RawExtension;
 
-/// `core/v1`: Pods, Nodes, Services and what goes with them.
+/// `core/v1`: Pods, Nodes, Services and related types.
 pub mod core {
     pub use k8s_openapi::api::core::v1::*;
 }
@@ -143,12 +143,12 @@ pub mod node_api {
     pub use k8s_openapi::api::node::v1::*;
 }
 
-/// `certificates.k8s.io/v1`: requests for certificates.
+/// `certificates.k8s.io/v1`: certificate signing requests.
 pub mod certificates {
     pub use k8s_openapi::api::certificates::v1::*;
 }
 
-/// `admissionregistration.k8s.io/v1`: webhooks and policies of admission.
+/// `admissionregistration.k8s.io/v1`: admission webhooks and policies.
 pub mod admissionregistration {
     pub use k8s_openapi::api::admissionregistration::v1::*;
 }
@@ -158,17 +158,17 @@ pub mod flowcontrol {
     pub use k8s_openapi::api::flowcontrol::v1::*;
 }
 
-/// `resource.k8s.io/v1`: devices and claims on them.
+/// `resource.k8s.io/v1`: dynamic resource allocation.
 pub mod resource {
     pub use k8s_openapi::api::resource::v1::*;
 }
 
-/// `authentication.k8s.io/v1`: questions about users and their tokens.
+/// `authentication.k8s.io/v1`: token requests and reviews.
 pub mod authentication {
     pub use k8s_openapi::api::authentication::v1::*;
 }
 
-/// `authorization.k8s.io/v1`: questions about what users may do.
+/// `authorization.k8s.io/v1`: access reviews.
 pub mod authorization {
     pub use k8s_openapi::api::authorization::v1::*;
 }
@@ -178,12 +178,12 @@ pub mod apiregistration {
     pub use k8s_openapi::kube_aggregator::pkg::apis::apiregistration::v1::*;
 }
 
-/// `apiextensions.k8s.io/v1`: definitions of custom resources.
+/// `apiextensions.k8s.io/v1`: CustomResourceDefinitions.
 pub mod apiextensions {
     pub use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::*;
 }
 
-/// `meta/v1`: what every object shares.
+/// `meta/v1`: types common to all objects.
 pub mod metav1 {
     pub use k8s_openapi::apimachinery::pkg::api::resource::Quantity as WireQuantity;
     pub use k8s_openapi::apimachinery::pkg::apis::meta::v1::*;

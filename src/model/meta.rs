@@ -1,4 +1,4 @@
-//! Metadata: what every object shares, behind accessors that spare the reader the `Option`s of the wire.
+//! Accessors for `ObjectMeta` that hide its `Option`s.
 
 use std::collections::BTreeMap;
 
@@ -10,29 +10,23 @@ use podlab_engine::SimTime;
 
 /// Accessors of [`ObjectMeta`].
 pub trait Meta {
-    /// The name; empty before one was given.
+    /// Empty if unset.
     fn name(&self) -> &str;
-    /// The namespace; empty for objects of the cluster.
+    /// Empty for cluster-scoped objects.
     fn namespace(&self) -> &str;
-    /// The UID; empty before one was given.
+    /// Empty if unset.
     fn uid(&self) -> &str;
-    /// The value of a label.
     fn label(&self, key: &str) -> Option<&str>;
-    /// The value of an annotation.
     fn annotation(&self, key: &str) -> Option<&str>;
-    /// The reference to the one owner that manages this object.
+    /// The owner reference with `controller: true`.
     fn controller(&self) -> Option<&OwnerReference>;
-    /// All owner references.
     fn owners(&self) -> &[OwnerReference];
-    /// Whether the object carries `finalizer`.
     fn has_finalizer(&self, finalizer: &str) -> bool;
-    /// Whether someone asked for its deletion.
+    /// Whether `deletionTimestamp` is set.
     fn is_terminating(&self) -> bool;
-    /// When it was created.
     fn created_at(&self) -> SimTime;
-    /// The etcd revision of its last change; 0 when it was never stored.
+    /// `resourceVersion` as a number; 0 if the object was never stored.
     fn revision(&self) -> u64;
-    /// Its labels.
     fn label_map(&self) -> &BTreeMap<String, String>;
 }
 
@@ -88,7 +82,7 @@ impl Meta for ObjectMeta {
     }
 }
 
-/// The reference by which an object of `kind` manages its dependents.
+/// Builds the controller owner reference that points to `owner`.
 #[must_use]
 pub fn controller_reference(kind: Kind, owner: &ObjectMeta) -> OwnerReference {
     OwnerReference {

@@ -1,4 +1,4 @@
-//! `metrics.k8s.io/v1beta1`: what nodes and Pods use, as an aggregated API serves it. Nothing of it is stored.
+//! The resource metrics API (`metrics.k8s.io/v1beta1`): NodeMetrics and PodMetrics. It is an aggregated API; nothing is stored.
 //!
 //! Source: `staging/src/k8s.io/metrics/pkg/apis/metrics/v1beta1/types.go`.
 
@@ -16,50 +16,42 @@ use super::metav1::ObjectMeta;
 use super::{CustomObject, Kind, Meta, Object, Quantity, Resource, time};
 use podlab_engine::{SimDuration, SimTime};
 
-/// The group.
 pub const GROUP: &str = "metrics.k8s.io";
-/// Its version.
 pub const VERSION: &str = "v1beta1";
 /// The APIService by which the group is served.
 pub const API_SERVICE: &str = "v1beta1.metrics.k8s.io";
 
-/// What a container or a node uses.
+/// CPU and memory usage of a container or node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Usage {
-    /// Processors, to the billionth.
+    /// In cores, with nanocore precision.
     pub cpu: Quantity,
     /// Bytes of memory: the working set.
     pub memory: Quantity,
 }
 
-/// From when a measurement is, and over which time.
+/// The interval over which usage was measured.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Measured {
-    /// When its window ended.
+pub struct SampleWindow {
+    /// The end of the window.
     pub timestamp: SimTime,
-    /// How long that was.
     pub window: SimDuration,
 }
 
-/// What a Pod uses.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct PodMetrics {
     /// Name, namespace and labels of the Pod.
     pub metadata: ObjectMeta,
-    /// When.
-    pub measured: Measured,
-    /// Its containers by name.
+    pub sample_window: SampleWindow,
+    /// Keyed by container name.
     pub containers: BTreeMap<String, Usage>,
 }
 
-/// What a node uses.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeMetrics {
     /// Name and labels of the Node.
     pub metadata: ObjectMeta,
-    /// When.
-    pub measured: Measured,
-    /// How much.
+    pub sample_window: SampleWindow,
     pub usage: Usage,
 }
 
@@ -75,7 +67,6 @@ pub fn pod_metrics() -> Kind {
     kinds()[1]
 }
 
-/// Both kinds.
 #[must_use]
 pub fn kinds() -> &'static [Kind; 2] {
     static KINDS: OnceLock<[Kind; 2]> = OnceLock::new();
@@ -93,7 +84,6 @@ pub fn kinds() -> &'static [Kind; 2] {
     })
 }
 
-/// Whether a kind is one of them.
 #[must_use]
 pub fn is_metrics(kind: Kind) -> bool {
     matches!(kind, Kind::Custom(custom) if custom.definition().info.group == GROUP)
@@ -128,9 +118,9 @@ fn definition(kind: &str, plural: &str, scope: &str, cells: &[&str; 2]) -> Custo
 }
 
 impl Usage {
-    /// So many microseconds of a processor within a window, and this many bytes of memory.
+    /// Usage from `micros` of CPU time consumed during `window`, and `bytes` of memory.
     #[must_use]
-    pub fn of(micros: u64, window: SimDuration, bytes: u64) -> Self {
+    pub fn from_cpu_time(micros: u64, window: SimDuration, bytes: u64) -> Self {
         let nanos = u128::from(micros) * 1_000_000_000 / u128::from(window.as_micros().max(1));
         let cpu = Quantity::parse(&format!("{nanos}n")).unwrap_or_default();
         Self { cpu, memory: Quantity::from_bytes(i64::try_from(bytes).unwrap_or(i64::MAX)) }
@@ -150,19 +140,19 @@ impl Usage {
         json!({"cpu": self.cpu.to_string(), "memory": self.memory.to_string()})
     }
 
-    fn of_value(value: &Value) -> Option<Self> {
+    fn from_value(value: &Value) -> Option<Self> {
         let amount = |name: &str| Quantity::parse(value.get(name)?.as_str()?).ok();
         Some(Self { cpu: amount("cpu")?, memory: amount("memory")? })
     }
 }
 
-impl Measured {
-    fn put(self, fields: &mut Map<String, Value>) {
+impl SampleWindow {
+    fn write_fields(self, fields: &mut Map<String, Value>) {
         fields.insert("timestamp".into(), json!(time::time(self.timestamp)));
         fields.insert("window".into(), self.window.to_string().into());
     }
 
-    fn of(object: &CustomObject) -> Option<Self> {
+    fn from_custom(object: &CustomObject) -> Option<Self> {
         let timestamp = object.fields.get("timestamp")?.as_str()?.parse().ok()?;
         let window = SimDuration::parse(object.fields.get("window")?.as_str()?)?;
         Some(Self { timestamp: time::sim_time(timestamp), window })
@@ -170,37 +160,35 @@ impl Measured {
 }
 
 impl PodMetrics {
-    /// As an object of the API.
     #[must_use]
     pub fn to_object(&self) -> Option<Object> {
         let mut fields = Map::new();
-        self.measured.put(&mut fields);
+        self.sample_window.write_fields(&mut fields);
         let container = |(name, usage): (&String, &Usage)| json!({"name": name, "usage": usage.to_value()});
         fields.insert("containers".into(), self.containers.iter().map(container).collect());
-        object(pod_metrics(), &self.metadata, fields)
+        build_object(pod_metrics(), &self.metadata, fields)
     }
 
-    /// From an object of the API.
     #[must_use]
-    pub fn of(object: &Object) -> Option<Self> {
-        Self::of_custom(CustomObject::of(object)?)
+    pub fn from_object(object: &Object) -> Option<Self> {
+        Self::from_custom(CustomObject::of(object)?)
     }
 
-    /// From an object that may be of any custom kind.
+    /// `None` unless `custom` is a valid PodMetrics.
     #[must_use]
-    pub fn of_custom(custom: &CustomObject) -> Option<Self> {
-        // Cheap for all others: kinds are compared by group and plural.
+    pub fn from_custom(custom: &CustomObject) -> Option<Self> {
+        // Cheap early exit: kinds are compared by group and plural.
         if Kind::Custom(custom.kind) != pod_metrics() {
             return None;
         }
         let containers = custom.fields.get("containers")?.as_array()?;
         let container =
-            |one: &Value| Some((one.get("name")?.as_str()?.to_owned(), Usage::of_value(one.get("usage")?)?));
+            |one: &Value| Some((one.get("name")?.as_str()?.to_owned(), Usage::from_value(one.get("usage")?)?));
         let containers = containers.iter().map(container).collect::<Option<_>>()?;
-        Some(Self { metadata: custom.metadata.clone(), measured: Measured::of(custom)?, containers })
+        Some(Self { metadata: custom.metadata.clone(), sample_window: SampleWindow::from_custom(custom)?, containers })
     }
 
-    /// What all its containers use.
+    /// The sum over all containers.
     #[must_use]
     pub fn total(&self) -> Usage {
         let add = |all: Usage, one: &Usage| Usage { cpu: all.cpu + one.cpu, memory: all.memory + one.memory };
@@ -209,27 +197,25 @@ impl PodMetrics {
 }
 
 impl NodeMetrics {
-    /// As an object of the API.
     #[must_use]
     pub fn to_object(&self) -> Option<Object> {
         let mut fields = Map::new();
-        self.measured.put(&mut fields);
+        self.sample_window.write_fields(&mut fields);
         fields.insert("usage".into(), self.usage.to_value());
-        object(node_metrics(), &self.metadata, fields)
+        build_object(node_metrics(), &self.metadata, fields)
     }
 
-    /// From an object of the API.
     #[must_use]
-    pub fn of(object: &Object) -> Option<Self> {
+    pub fn from_object(object: &Object) -> Option<Self> {
         let custom = CustomObject::of(object)?;
-        let usage = Usage::of_value(custom.fields.get("usage")?)?;
-        Some(Self { metadata: custom.metadata.clone(), measured: Measured::of(custom)?, usage })
+        let usage = Usage::from_value(custom.fields.get("usage")?)?;
+        Some(Self { metadata: custom.metadata.clone(), sample_window: SampleWindow::from_custom(custom)?, usage })
     }
 }
 
 /// The metadata under which the metrics of an object are served.
 #[must_use]
-pub fn metadata_of(object: &impl Meta, labels: Option<BTreeMap<String, String>>, now: SimTime) -> ObjectMeta {
+pub fn metadata_for(object: &impl Meta, labels: Option<BTreeMap<String, String>>, now: SimTime) -> ObjectMeta {
     let namespace = object.namespace();
     ObjectMeta {
         name: Some(object.name().into()),
@@ -240,7 +226,7 @@ pub fn metadata_of(object: &impl Meta, labels: Option<BTreeMap<String, String>>,
     }
 }
 
-fn object(kind: Kind, metadata: &ObjectMeta, fields: Map<String, Value>) -> Option<Object> {
+fn build_object(kind: Kind, metadata: &ObjectMeta, fields: Map<String, Value>) -> Option<Object> {
     let Kind::Custom(kind) = kind else { return None };
     Some(CustomObject { kind, metadata: metadata.clone(), fields }.into())
 }
@@ -250,15 +236,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn metrics_survive_the_api() {
-        let usage = Usage::of(3_750_000, SimDuration::from_secs(15), 24 << 20);
+    fn metrics_round_trip_through_api_objects() {
+        let usage = Usage::from_cpu_time(3_750_000, SimDuration::from_secs(15), 24 << 20);
         assert_eq!((usage.cpu.to_string(), usage.memory.to_string()), ("250m".into(), "24Mi".into()));
         let metadata =
             ObjectMeta { name: Some("web-1".into()), namespace: Some("shop".into()), ..ObjectMeta::default() };
-        let measured = Measured { timestamp: SimTime::from_secs(60), window: SimDuration::from_secs(15) };
-        let pod = PodMetrics { metadata, measured, containers: [("web".to_owned(), usage)].into() };
+        let sample_window = SampleWindow { timestamp: SimTime::from_secs(60), window: SimDuration::from_secs(15) };
+        let pod = PodMetrics { metadata, sample_window, containers: [("web".to_owned(), usage)].into() };
         let object = pod.to_object().unwrap();
         assert_eq!(object.kind(), pod_metrics());
-        assert_eq!(PodMetrics::of(&object), Some(pod));
+        assert_eq!(PodMetrics::from_object(&object), Some(pod));
     }
 }

@@ -1,8 +1,8 @@
-//! Which names, keys and values are allowed, and the words in which others are refused.
+//! Syntax validation of names, keys and values, with the API server's error messages.
 //!
-//! Models `pkg/util/validation` and `pkg/api/validate/content` of apimachinery v1.36. Every check returns what is wrong,
-//! or nothing. Two wordings live side by side upstream: names are measured in "characters", label keys and values (moved
-//! to `content`) in "bytes"; both mean bytes.
+//! Models `pkg/util/validation` and `pkg/api/validate/content` of apimachinery v1.36. Every check returns a list of error
+//! messages, empty if the value is valid. Upstream's messages measure names in "characters" and label keys and values in
+//! "bytes"; both count bytes.
 
 const DNS1123_LABEL: &str = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
 const DNS1123_SUBDOMAIN: &str = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
@@ -19,12 +19,12 @@ pub const PORT_NAME_LENGTH_MAX: usize = 15;
 /// Names of Namespaces, containers, volumes: a DNS label of RFC 1123.
 #[must_use]
 pub fn dns1123_label(value: &str) -> Vec<String> {
-    let mut wrong = too_long(value, LABEL_LENGTH_MAX, "characters");
+    let mut errors = too_long(value, LABEL_LENGTH_MAX, "characters");
     if !is_dns_label(value) {
-        wrong.push(if is_subdomain(value) {
+        errors.push(if is_subdomain(value) {
             "must not contain dots".into()
         } else {
-            shape(
+            regex_error(
                 "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start \
                  and end with an alphanumeric character",
                 DNS1123_LABEL,
@@ -32,7 +32,7 @@ pub fn dns1123_label(value: &str) -> Vec<String> {
             )
         });
     }
-    wrong
+    errors
 }
 
 /// Names of most objects: a DNS subdomain of RFC 1123.
@@ -44,113 +44,113 @@ pub fn dns1123_subdomain(value: &str) -> Vec<String> {
 /// Names of Services before v1.36, and of anything that becomes an old DNS label (RFC 1035).
 #[must_use]
 pub fn dns1035_label(value: &str) -> Vec<String> {
-    let mut wrong = too_long(value, LABEL_LENGTH_MAX, "characters");
+    let mut errors = too_long(value, LABEL_LENGTH_MAX, "characters");
     if !is_dns_label(value) || !value.starts_with(|first: char| first.is_ascii_lowercase()) {
-        wrong.push(shape(
+        errors.push(regex_error(
             "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic \
              character, and end with an alphanumeric character",
             DNS1035_LABEL,
             &["my-name", "abc-123"],
         ));
     }
-    wrong
+    errors
 }
 
-/// Hosts of Ingress rules with a star in front.
+/// Wildcard hosts of Ingress rules: `*.example.com`.
 #[must_use]
 pub fn wildcard_dns1123_subdomain(value: &str) -> Vec<String> {
-    let mut wrong = too_long(value, SUBDOMAIN_LENGTH_MAX, "characters");
+    let mut errors = too_long(value, SUBDOMAIN_LENGTH_MAX, "characters");
     if !value.strip_prefix("*.").is_some_and(is_subdomain) {
-        wrong.push(shape(
+        errors.push(regex_error(
             "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist \
              of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
             &format!(r"\*\.{DNS1123_SUBDOMAIN}"),
             &["*.example.com"],
         ));
     }
-    wrong
+    errors
 }
 
 /// Keys of labels and annotations, names of resources and taints ("qualified names"): an optional prefix and a name.
 #[must_use]
 pub fn label_key(value: &str) -> Vec<String> {
     let message = "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
-    let shape = || shape(message, LABEL_KEY, &["MyName", "my.name", "123-abc"]);
-    let mut wrong = Vec::new();
+    let format_error = || regex_error(message, LABEL_KEY, &["MyName", "my.name", "123-abc"]);
+    let mut errors = Vec::new();
     let name = match value.split('/').collect::<Vec<_>>()[..] {
         [name] => name,
         ["", name] => {
-            wrong.push("prefix part must be non-empty".into());
+            errors.push("prefix part must be non-empty".into());
             name
         }
         [prefix, name] => {
-            wrong.extend(subdomain(prefix, "bytes").iter().map(|message| format!("prefix part {message}")));
+            errors.extend(subdomain(prefix, "bytes").iter().map(|message| format!("prefix part {message}")));
             name
         }
         _ => {
             return vec![format!(
                 "a valid label key {} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')",
-                shape()
+                format_error()
             )];
         }
     };
     if name.is_empty() {
-        wrong.push("name part must be non-empty".into());
+        errors.push("name part must be non-empty".into());
     }
-    wrong.extend(too_long(name, LABEL_LENGTH_MAX, "bytes").iter().map(|message| format!("name part {message}")));
+    errors.extend(too_long(name, LABEL_LENGTH_MAX, "bytes").iter().map(|message| format!("name part {message}")));
     if !is_label_text(name) {
-        wrong.push(format!("name part {}", shape()));
+        errors.push(format!("name part {}", format_error()));
     }
-    wrong
+    errors
 }
 
 /// Values of labels; empty is fine.
 #[must_use]
 pub fn label_value(value: &str) -> Vec<String> {
-    let mut wrong = too_long(value, LABEL_LENGTH_MAX, "bytes");
+    let mut errors = too_long(value, LABEL_LENGTH_MAX, "bytes");
     if !value.is_empty() && !is_label_text(value) {
-        wrong.push(shape(
+        errors.push(regex_error(
             "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must \
              start and end with an alphanumeric character",
             &format!("({LABEL_KEY})?"),
             &["MyValue", "my_value", "12345"],
         ));
     }
-    wrong
+    errors
 }
 
 /// Names of environment variables, as relaxed since v1.34: any printable ASCII but `=`.
 #[must_use]
 pub fn env_var_name(value: &str) -> Vec<String> {
-    let mut wrong = Vec::new();
+    let mut errors = Vec::new();
     if value.is_empty() {
-        wrong.push("environment variable name must be non-empty".into());
+        errors.push("environment variable name must be non-empty".into());
     }
     if !value.bytes().all(|byte| matches!(byte, b' '..=b'~') && byte != b'=') {
-        wrong.push(
+        errors.push(
             "a valid environment variable name must consist only of printable ASCII characters other than '='".into(),
         );
     }
-    wrong
+    errors
 }
 
 /// Keys of ConfigMaps and Secrets: they become file names.
 #[must_use]
 pub fn config_map_key(value: &str) -> Vec<String> {
-    let mut wrong = too_long(value, SUBDOMAIN_LENGTH_MAX, "characters");
+    let mut errors = too_long(value, SUBDOMAIN_LENGTH_MAX, "characters");
     if value.is_empty() || !value.bytes().all(is_label_byte) {
-        wrong.push(shape(
+        errors.push(regex_error(
             "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
             "[-._a-zA-Z0-9]+",
             &["key.name", "KEY_NAME", "key-name"],
         ));
     }
     match value {
-        "." | ".." => wrong.push(format!("must not be '{value}'")),
-        _ if value.starts_with("..") => wrong.push("must not start with '..'".into()),
+        "." | ".." => errors.push(format!("must not be '{value}'")),
+        _ if value.starts_with("..") => errors.push("must not start with '..'".into()),
         _ => {}
     }
-    wrong
+    errors
 }
 
 /// Names that end up in a URL and have no other rule (roles, bindings).
@@ -159,18 +159,18 @@ pub fn path_segment_name(value: &str) -> Vec<String> {
     if matches!(value, "." | "..") {
         return vec![format!("may not be '{value}'")];
     }
-    let held = ["/", "%"].into_iter().filter(|part| value.contains(part));
-    held.map(|part| format!("may not contain '{part}'")).collect()
+    let forbidden = ["/", "%"].into_iter().filter(|part| value.contains(part));
+    forbidden.map(|part| format!("may not contain '{part}'")).collect()
 }
 
-/// Addresses. Source: `validation.IsValidIP`.
+/// Source: `validation.IsValidIP`.
 #[must_use]
 pub fn ip(value: &str) -> Vec<String> {
-    let is_right = value.parse::<std::net::IpAddr>().is_ok();
-    if is_right { Vec::new() } else { vec!["must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)".into()] }
+    let is_valid = value.parse::<std::net::IpAddr>().is_ok();
+    if is_valid { Vec::new() } else { vec!["must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)".into()] }
 }
 
-/// Addresses at which something can be reached from elsewhere. Source: `validation.ValidateEndpointIP`, `ValidateNonSpecialIP`.
+/// Rejects special addresses that other hosts cannot reach. Source: `validation.ValidateEndpointIP`, `ValidateNonSpecialIP`.
 #[must_use]
 pub fn endpoint_ip(value: &str) -> Vec<String> {
     let Ok(address) = value.parse::<std::net::IpAddr>() else { return ip(value) };
@@ -184,14 +184,14 @@ pub fn endpoint_ip(value: &str) -> Vec<String> {
         (is_link_local, "may not be in the link-local range (169.254.0.0/16, fe80::/10)"),
         (address.is_multicast(), "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)"),
     ];
-    special.iter().filter(|(is_so, _)| *is_so).map(|(_, fault)| (*fault).to_owned()).collect()
+    special.iter().filter(|(applies, _)| *applies).map(|(_, message)| (*message).to_owned()).collect()
 }
 
-/// Ranges of addresses. Source: `validation.IsValidCIDR`.
+/// Source: `validation.IsValidCIDR`.
 #[must_use]
 pub fn cidr(value: &str) -> Vec<String> {
-    let is_right = value.parse::<ipnet::IpNet>().is_ok();
-    if is_right { Vec::new() } else { vec!["must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)".into()] }
+    let is_valid = value.parse::<ipnet::IpNet>().is_ok();
+    if is_valid { Vec::new() } else { vec!["must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)".into()] }
 }
 
 /// Names of headers. Source: `validation.IsHTTPHeaderName`.
@@ -201,32 +201,31 @@ pub fn http_header(value: &str) -> Vec<String> {
         return Vec::new();
     }
     let message = "a valid HTTP header must consist of alphanumeric characters or '-'";
-    vec![shape(message, "[-A-Za-z0-9]+", &["X-Header-Name"])]
+    vec![regex_error(message, "[-A-Za-z0-9]+", &["X-Header-Name"])]
 }
 
 /// Names of ports of containers and Services.
 #[must_use]
 pub fn port_name(value: &str) -> Vec<String> {
-    let mut wrong = too_long(value, PORT_NAME_LENGTH_MAX, "characters");
-    let mut say = |bad: bool, message: &str| wrong.extend(bad.then(|| message.to_owned()));
+    let mut errors = too_long(value, PORT_NAME_LENGTH_MAX, "characters");
+    let mut report_if = |bad: bool, message: &str| errors.extend(bad.then(|| message.to_owned()));
     let allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    say(
+    report_if(
         value.is_empty() || !value.bytes().all(allowed),
         "must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)",
     );
-    say(!value.bytes().any(|byte| byte.is_ascii_lowercase()), "must contain at least one letter (a-z)");
-    say(value.contains("--"), "must not contain consecutive hyphens");
-    say(value.starts_with('-') || value.ends_with('-'), "must not begin or end with a hyphen");
-    wrong
+    report_if(!value.bytes().any(|byte| byte.is_ascii_lowercase()), "must contain at least one letter (a-z)");
+    report_if(value.contains("--"), "must not contain consecutive hyphens");
+    report_if(value.starts_with('-') || value.ends_with('-'), "must not begin or end with a hyphen");
+    errors
 }
 
-/// Numbers of ports.
 #[must_use]
 pub fn port_number(port: i64) -> Vec<String> {
     in_range(port, 1, 65535)
 }
 
-/// Numbers with both bounds allowed.
+/// Both bounds are inclusive.
 #[must_use]
 pub fn in_range(value: i64, low: i64, high: i64) -> Vec<String> {
     if (low..=high).contains(&value) {
@@ -236,7 +235,7 @@ pub fn in_range(value: i64, low: i64, high: i64) -> Vec<String> {
     }
 }
 
-/// `25%` of a rolling update.
+/// A percentage such as `25%`, as in rolling updates.
 #[must_use]
 pub fn percent(value: &str) -> Vec<String> {
     let digits = value.strip_suffix('%').unwrap_or_default();
@@ -244,12 +243,12 @@ pub fn percent(value: &str) -> Vec<String> {
         return Vec::new();
     }
     let message = "a valid percent string must be a numeric string followed by an ending '%'";
-    vec![shape(message, "[0-9]+%", &["1%", "93%"])]
+    vec![regex_error(message, "[0-9]+%", &["1%", "93%"])]
 }
 
-/// What is checked of a `generateName`: a dash at the end is fine, since a suffix follows.
+/// Prepares a `generateName` for validation: a trailing dash is allowed, since a suffix follows.
 #[must_use]
-pub fn without_trailing_dash(prefix: &str) -> String {
+pub fn mask_trailing_dash(prefix: &str) -> String {
     match prefix.strip_suffix('-') {
         // Upstream swaps the last two characters for an `a`.
         Some(rest) if !rest.is_empty() => {
@@ -260,26 +259,26 @@ pub fn without_trailing_dash(prefix: &str) -> String {
     }
 }
 
-fn subdomain(value: &str, measure: &str) -> Vec<String> {
-    let mut wrong = too_long(value, SUBDOMAIN_LENGTH_MAX, measure);
+fn subdomain(value: &str, unit: &str) -> Vec<String> {
+    let mut errors = too_long(value, SUBDOMAIN_LENGTH_MAX, unit);
     if !is_subdomain(value) {
-        wrong.push(shape(
+        errors.push(regex_error(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must \
              start and end with an alphanumeric character",
             DNS1123_SUBDOMAIN,
             &["example.com"],
         ));
     }
-    wrong
+    errors
 }
 
-fn too_long(value: &str, length_max: usize, measure: &str) -> Vec<String> {
+fn too_long(value: &str, length_max: usize, unit: &str) -> Vec<String> {
     let long = value.len() > length_max;
-    long.then(|| format!("must be no more than {length_max} {measure}")).into_iter().collect()
+    long.then(|| format!("must be no more than {length_max} {unit}")).into_iter().collect()
 }
 
-/// The sentence, examples and the regular expression, joined as `validation.RegexError` joins them.
-fn shape(message: &str, regex: &str, examples: &[&str]) -> String {
+/// Formats the message like `validation.RegexError`.
+fn regex_error(message: &str, regex: &str, examples: &[&str]) -> String {
     let examples: Vec<_> = examples.iter().map(|example| format!("'{example}', ")).collect();
     format!("{message} (e.g. {}regex used for validation is '{regex}')", examples.join(" or "))
 }
@@ -290,19 +289,19 @@ fn is_subdomain(value: &str) -> bool {
 
 fn is_dns_label(value: &str) -> bool {
     let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-    bounded(value, plain) && value.bytes().all(|byte| plain(byte) || byte == b'-')
+    first_and_last_match(value, plain) && value.bytes().all(|byte| plain(byte) || byte == b'-')
 }
 
 fn is_label_text(value: &str) -> bool {
-    bounded(value, |byte| byte.is_ascii_alphanumeric()) && value.bytes().all(is_label_byte)
+    first_and_last_match(value, |byte| byte.is_ascii_alphanumeric()) && value.bytes().all(is_label_byte)
 }
 
 fn is_label_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.')
 }
 
-/// Whether `value` has a first and a last byte, and both pass.
-fn bounded(value: &str, passes: impl Fn(u8) -> bool) -> bool {
+/// False for the empty string.
+fn first_and_last_match(value: &str, passes: impl Fn(u8) -> bool) -> bool {
     let bytes = value.as_bytes();
     bytes.first().is_some_and(|&first| passes(first)) && bytes.last().is_some_and(|&last| passes(last))
 }
@@ -312,7 +311,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn refusals_are_those_of_the_api_server() {
+    fn messages_match_the_api_server() {
         assert_eq!(
             dns1123_subdomain("My_App"),
             [
@@ -350,7 +349,7 @@ mod tests {
 
     #[test]
     fn good_names_pass() {
-        for wrong in [
+        for errors in [
             dns1123_label("a-1"),
             dns1123_subdomain("a.b-c.9"),
             dns1035_label("a1"),
@@ -363,9 +362,9 @@ mod tests {
             path_segment_name("system:node"),
             wildcard_dns1123_subdomain("*.example.com"),
         ] {
-            assert_eq!(wrong, Vec::<String>::new());
+            assert_eq!(errors, Vec::<String>::new());
         }
         assert_eq!(dns1035_label("1a").len(), 1);
-        assert_eq!(without_trailing_dash("web-"), "wea");
+        assert_eq!(mask_trailing_dash("web-"), "wea");
     }
 }

@@ -1,16 +1,13 @@
-//! Accessors of the Node.
+//! Convenience accessors for Nodes.
 
 use k8s_openapi::api::core::v1::{Node, NodeCondition, Taint};
 
-/// What the rest of the house asks of a Node.
 pub trait NodeExt {
-    /// The condition of that type.
     fn condition(&self, type_: &str) -> Option<&NodeCondition>;
     /// Whether its Ready condition is True.
     fn is_ready(&self) -> bool;
-    /// Whether it was cordoned.
+    /// Whether the node is cordoned.
     fn is_unschedulable(&self) -> bool;
-    /// Its taints.
     fn taints(&self) -> &[Taint];
 }
 

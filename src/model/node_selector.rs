@@ -6,36 +6,35 @@ use k8s_openapi::api::core::v1::{NodeSelectorRequirement, NodeSelectorTerm};
 
 use super::selector::{Labels, Operator, Requirement};
 
-/// Terms of which one must match. No term at all matches no node.
+/// Node selector terms, ORed. An empty list matches no node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NodeTerms(Vec<Term>);
 
-/// One term: all its conditions must hold. A term without any condition matches nothing.
+/// Requirements, ANDed. An empty term matches no node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Term {
     labels: Vec<Requirement>,
     names: Vec<(Operator, Vec<String>)>,
-    /// A condition that cannot be read makes the whole term match nothing.
+    /// An invalid requirement makes the whole term match nothing.
     is_valid: bool,
 }
 
 impl NodeTerms {
-    /// Reads terms once, so that matching many nodes is quick.
+    /// Parses the terms once, so that matching many nodes is fast.
     #[must_use]
     pub fn new<'a>(terms: impl IntoIterator<Item = &'a NodeSelectorTerm>) -> Self {
         Self(terms.into_iter().map(Term::new).collect())
     }
 
-    /// Whether a node of this name with these labels is meant.
     #[must_use]
     pub fn matches(&self, name: &str, labels: &Labels) -> bool {
         self.0.iter().any(|term| term.matches(name, labels))
     }
 
-    /// The nodes that are named outright, when every term names some: nothing else can match. A term with two lists that
-    /// have no name in common makes a conflict and adds none.
+    /// The only nodes that can match, if every term restricts `metadata.name` with `In`. Several lists in one term are
+    /// intersected.
     #[must_use]
-    pub fn named(&self) -> Option<Vec<String>> {
+    pub fn explicit_node_names(&self) -> Option<Vec<String>> {
         let mut all = Vec::new();
         for term in &self.0 {
             let mut lists = term.names.iter().filter(|(operator, _)| *operator == Operator::In).map(|(_, names)| names);
@@ -51,39 +50,39 @@ impl NodeTerms {
 
 impl Term {
     fn new(term: &NodeSelectorTerm) -> Self {
-        let mut read = Self { is_valid: true, ..Self::default() };
+        let mut parsed = Self { is_valid: true, ..Self::default() };
         for expression in term.match_expressions.iter().flatten() {
-            match requirement(expression) {
-                Some(requirement) => read.labels.push(requirement),
-                None => read.is_valid = false,
+            match parse_requirement(expression) {
+                Some(requirement) => parsed.labels.push(requirement),
+                None => parsed.is_valid = false,
             }
         }
         for field in term.match_fields.iter().flatten() {
-            match operator(&field.operator) {
+            match parse_operator(&field.operator) {
                 Some(operator @ (Operator::In | Operator::NotIn)) if field.key == "metadata.name" => {
-                    read.names.push((operator, field.values.clone().unwrap_or_default()));
+                    parsed.names.push((operator, field.values.clone().unwrap_or_default()));
                 }
-                _ => read.is_valid = false,
+                _ => parsed.is_valid = false,
             }
         }
-        read.is_valid &= !(read.labels.is_empty() && read.names.is_empty());
-        read
+        parsed.is_valid &= !(parsed.labels.is_empty() && parsed.names.is_empty());
+        parsed
     }
 
     fn matches(&self, name: &str, labels: &Labels) -> bool {
-        let named = |(operator, names): &(Operator, Vec<String>)| {
+        let name_matches = |(operator, names): &(Operator, Vec<String>)| {
             names.iter().any(|one| one == name) == (*operator == Operator::In)
         };
-        self.is_valid && self.labels.iter().all(|one| one.matches(labels)) && self.names.iter().all(named)
+        self.is_valid && self.labels.iter().all(|one| one.matches(labels)) && self.names.iter().all(name_matches)
     }
 }
 
-fn requirement(expression: &NodeSelectorRequirement) -> Option<Requirement> {
+fn parse_requirement(expression: &NodeSelectorRequirement) -> Option<Requirement> {
     let values = expression.values.clone().unwrap_or_default();
-    Requirement::new(&expression.key, operator(&expression.operator)?, values).ok()
+    Requirement::new(&expression.key, parse_operator(&expression.operator)?, values).ok()
 }
 
-fn operator(name: &str) -> Option<Operator> {
+fn parse_operator(name: &str) -> Option<Operator> {
     Some(match name {
         "In" => Operator::In,
         "NotIn" => Operator::NotIn,
@@ -123,7 +122,10 @@ mod tests {
     fn nodes_can_be_named() {
         let named = terms(json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["node-1"]}]}]));
         assert!(named.matches("node-1", &Labels::new()) && !named.matches("node-2", &Labels::new()));
-        assert_eq!(named.named(), Some(vec!["node-1".to_owned()]));
-        assert_eq!(terms(json!([{"matchExpressions": [{"key": "a", "operator": "Exists"}]}])).named(), None);
+        assert_eq!(named.explicit_node_names(), Some(vec!["node-1".to_owned()]));
+        assert_eq!(
+            terms(json!([{"matchExpressions": [{"key": "a", "operator": "Exists"}]}])).explicit_node_names(),
+            None
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! The object: any built-in kind behind one type, shared by reference count.
+//! [`Object`]: a reference-counted API object of any kind, and the [`Resource`] trait for typed access.
 
 use std::sync::Arc;
 
@@ -16,21 +16,18 @@ use super::value_reader::read;
 
 /// A kind known at compile time.
 pub trait Resource: Clone + Send + Sync + Sized + 'static {
-    /// Its kind.
     const KIND: Kind;
-    /// Its kind, which is [`Self::KIND`] for all but custom objects.
+    /// Equals [`Self::KIND`] except for custom objects.
     fn kind(&self) -> Kind {
         Self::KIND
     }
-    /// Its metadata.
     fn meta(&self) -> &ObjectMeta;
-    /// Its metadata, to change.
     fn meta_mut(&mut self) -> &mut ObjectMeta;
-    /// Itself inside `object`, if that is what it is.
+    /// Downcasts `object`; `None` if it has another kind.
     fn of(object: &Object) -> Option<&Arc<Self>>;
 }
 
-/// Declares [`Object`] and joins each wire type to its kind.
+/// Declares [`Object`] and implements [`Resource`] for each built-in type.
 macro_rules! objects {
     ({} $($kind:ident($type:ty)),+ $(,)?) => {
         /// An object of any kind. Cloning it copies a pointer.
@@ -39,19 +36,17 @@ macro_rules! objects {
         pub enum Object { $($kind(Arc<$type>),)+ Custom(Arc<CustomObject>) }
 
         impl Object {
-            /// Its kind.
             #[must_use]
             pub fn kind(&self) -> Kind {
                 match self { $(Self::$kind(_) => Kind::$kind,)+ Self::Custom(object) => Kind::Custom(object.kind) }
             }
 
-            /// Its metadata.
             #[must_use]
             pub fn meta(&self) -> &ObjectMeta {
                 match self { $(Self::$kind(object) => &object.metadata,)+ Self::Custom(object) => &object.metadata }
             }
 
-            /// Its metadata, to change; the object is copied first if anyone else holds it.
+            /// Copy-on-write: clones the object first if it is shared.
             pub fn meta_mut(&mut self) -> &mut ObjectMeta {
                 match self {
                     $(Self::$kind(object) => &mut Arc::make_mut(object).metadata,)+
@@ -62,14 +57,14 @@ macro_rules! objects {
             /// The object as JSON, with `apiVersion` and `kind`.
             #[must_use]
             pub fn to_value(&self) -> Value {
-                // Serialising plain data into a `Value` has no way to fail: every map key is a string.
+                // Serializing to a `Value` cannot fail: every map key is a string.
                 match self {
                     $(Self::$kind(object) => serde_json::to_value(&**object).unwrap_or_default(),)+
                     Self::Custom(object) => object.to_value(),
                 }
             }
 
-            /// Reads an object of `kind`; the paths of unknown fields are added to `unknown`.
+            /// Decodes an object of `kind`; the paths of unknown fields are added to `unknown`.
             ///
             /// # Errors
             /// When a field has the wrong type: its path and what was expected.
@@ -83,7 +78,6 @@ macro_rules! objects {
                 })
             }
 
-            /// An object with nothing in it.
             #[must_use]
             pub fn empty(kind: Kind) -> Self {
                 match kind {
@@ -92,7 +86,7 @@ macro_rules! objects {
                 }
             }
 
-            /// Whether two handles are the same object in memory; quicker than comparing.
+            /// Pointer equality, which is cheaper than `==`.
             #[must_use]
             pub fn same(&self, other: &Self) -> bool {
                 match (self, other) {
@@ -125,25 +119,23 @@ macro_rules! objects {
 with_kinds!(objects);
 
 impl Object {
-    /// Its key.
     #[must_use]
     pub fn key(&self) -> ObjectKey {
         ObjectKey::new(self.kind(), self.namespace(), self.name())
     }
 
-    /// The object as one of a known kind.
+    /// Downcasts to a typed resource.
     #[must_use]
     pub fn get<R: Resource>(&self) -> Option<&Arc<R>> {
         R::of(self)
     }
 
-    /// Its name.
     #[must_use]
     pub fn name(&self) -> &str {
         self.meta().name()
     }
 
-    /// Its namespace; empty for objects of the cluster.
+    /// Empty for cluster-scoped objects.
     #[must_use]
     pub fn namespace(&self) -> &str {
         self.meta().namespace()
@@ -156,7 +148,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn a_pod_survives_json_and_unknown_fields_are_told() {
+    fn a_pod_round_trips_and_unknown_fields_are_reported() {
         let manifest = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "namespace": "default"},
             "spec": {"containers": [{"name": "c", "image": "nginx", "colour": "red"}]}});
         let mut unknown = Vec::new();
@@ -167,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_type_is_told_with_its_path() {
+    fn a_type_error_reports_its_path() {
         let manifest = json!({"metadata": {"name": "web"}, "spec": {"containers": [{"name": "c",
             "env": [{"name": "PORT", "value": 8080}]}]}});
         let error = Object::from_value(Kind::Pod, manifest, &mut Vec::new()).unwrap_err();

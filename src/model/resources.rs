@@ -1,4 +1,4 @@
-//! What Pods ask for and nodes offer, as whole numbers: thousandths of a CPU, bytes, pieces.
+//! Resource requests, limits and QoS classes. Amounts are integers: millicores, bytes or counts.
 //!
 //! Models `staging/src/k8s.io/component-helpers/resource/helpers.go` and `pkg/apis/core/v1/helper/qos`.
 
@@ -10,43 +10,41 @@ use k8s_openapi::apimachinery::pkg::api::resource::Quantity as WireQuantity;
 
 use super::Quantity;
 
-/// What a container without a CPU request counts as when nodes are scored, in thousandths of a CPU.
-/// Source: `pkg/scheduler/util/pod_resources.go`, `DefaultMilliCPURequest`.
+/// The CPU request, in millicores, that node scoring assumes for a container without one. Source:
+/// `pkg/scheduler/util/pod_resources.go`, `DefaultMilliCPURequest`.
 pub const DEFAULT_MILLI_CPU: i64 = 100;
-/// What a container without a memory request counts as when nodes are scored, in bytes.
-/// Source: `pkg/scheduler/util/pod_resources.go`, `DefaultMemoryRequest`.
+/// The memory request, in bytes, that node scoring assumes for a container without one. Source:
+/// `pkg/scheduler/util/pod_resources.go`, `DefaultMemoryRequest`.
 pub const DEFAULT_MEMORY: i64 = 200 * 1024 * 1024;
 
-type List = BTreeMap<String, WireQuantity>;
+type ResourceList = BTreeMap<String, WireQuantity>;
 
 /// Amounts of every resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Resources {
-    /// Thousandths of a CPU.
     pub milli_cpu: i64,
     /// Bytes of memory.
     pub memory: i64,
     /// Bytes of local disk.
     pub ephemeral_storage: i64,
-    /// How many Pods; only nodes have this.
+    /// Pod capacity; set only for nodes.
     pub pods: i64,
     /// Everything else by name, sorted: `nvidia.com/gpu`, `hugepages-2Mi`.
     pub extended: Vec<(Arc<str>, i64)>,
 }
 
-/// A request for CPU and memory as scoring counts it: never nothing.
+/// CPU and memory requests for node scoring, with defaults for missing ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct NonZero {
-    /// Thousandths of a CPU.
+pub struct NonZeroRequests {
     pub milli_cpu: i64,
     /// Bytes of memory.
     pub memory: i64,
 }
 
 impl Resources {
-    /// The amounts of a resource list; what is no quantity counts as nothing.
+    /// Invalid quantities count as zero.
     #[must_use]
-    pub fn of(list: Option<&List>) -> Self {
+    pub fn of(list: Option<&ResourceList>) -> Self {
         let mut resources = Self::default();
         for (name, wire) in list.into_iter().flatten() {
             let Ok(quantity) = Quantity::try_from(wire) else { continue };
@@ -56,7 +54,7 @@ impl Resources {
         resources
     }
 
-    /// The amount of a resource; CPU in thousandths.
+    /// CPU is in millicores.
     #[must_use]
     pub fn amount(&self, name: &str) -> i64 {
         match name {
@@ -68,7 +66,7 @@ impl Resources {
         }
     }
 
-    /// Changes the amount of a resource; CPU in thousandths.
+    /// CPU is in millicores.
     pub fn set(&mut self, name: &str, amount: i64) {
         match name {
             "cpu" => self.milli_cpu = amount,
@@ -82,12 +80,10 @@ impl Resources {
         }
     }
 
-    /// Adds these amounts.
     pub fn add(&mut self, other: &Self) {
         self.combine(other, i64::saturating_add);
     }
 
-    /// Takes these amounts away.
     pub fn subtract(&mut self, other: &Self) {
         self.combine(other, i64::saturating_sub);
     }
@@ -104,7 +100,7 @@ impl Resources {
         known.into_iter().chain(extended).filter(|(_, amount)| *amount != 0)
     }
 
-    /// Whether nothing is asked for; the number of Pods does not count.
+    /// Whether all amounts other than `pods` are zero.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.iter().next().is_none()
@@ -122,8 +118,8 @@ impl Resources {
     }
 }
 
-/// What a Pod asks for: the greater of its containers with its sidecars and of what any init container needs while it
-/// runs, plus the overhead of its runtime class. Requests of the Pod itself stand above those of its containers.
+/// A Pod's effective requests: the sum over containers and sidecars or the peak during initialization, whichever is greater,
+/// plus the RuntimeClass overhead. Pod-level requests override those of the containers.
 #[must_use]
 pub fn pod_requests(spec: &PodSpec) -> Resources {
     let list =
@@ -131,30 +127,30 @@ pub fn pod_requests(spec: &PodSpec) -> Resources {
     pod_sum(spec, list)
 }
 
-/// What a Pod may use, summed as its requests are. A container without a limit adds nothing.
+/// A Pod's effective limits, computed like its requests. A container without a limit adds nothing.
 #[must_use]
 pub fn pod_limits(spec: &PodSpec) -> Resources {
     let list = |resources: Option<&ResourceRequirements>| Resources::of(resources.and_then(|all| all.limits.as_ref()));
     pod_sum(spec, list)
 }
 
-/// What a Pod counts as when nodes are scored: containers without a request count as a small one.
+/// A Pod's requests for node scoring, with defaults for containers that have none.
 #[must_use]
-pub fn non_zero_requests(spec: &PodSpec) -> NonZero {
+pub fn non_zero_requests(spec: &PodSpec) -> NonZeroRequests {
     let list = |resources: Option<&ResourceRequirements>| {
         let requests = resources.and_then(|all| all.requests.as_ref());
-        let names = |name: &str| requests.is_some_and(|list| list.contains_key(name));
+        let has_request = |name: &str| requests.is_some_and(|list| list.contains_key(name));
         let mut amounts = Resources::of(requests);
-        if !names("cpu") {
+        if !has_request("cpu") {
             amounts.milli_cpu = DEFAULT_MILLI_CPU;
         }
-        if !names("memory") {
+        if !has_request("memory") {
             amounts.memory = DEFAULT_MEMORY;
         }
         amounts
     };
     let sum = pod_sum(spec, list);
-    NonZero { milli_cpu: sum.milli_cpu, memory: sum.memory }
+    NonZeroRequests { milli_cpu: sum.milli_cpu, memory: sum.memory }
 }
 
 fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resources) -> Resources {
@@ -184,11 +180,11 @@ fn pod_sum(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resou
     sum
 }
 
-/// What the Pod itself names for all its containers together.
+/// The amounts set in the Pod-level `spec.resources`.
 fn pod_level(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Resources) -> Vec<(String, i64)> {
     let (Some(resources), amounts) = (&spec.resources, list(spec.resources.as_ref())) else { return Vec::new() };
     let named: Vec<&String> =
-        [&resources.requests, &resources.limits].into_iter().flatten().flat_map(List::keys).collect();
+        [&resources.requests, &resources.limits].into_iter().flatten().flat_map(ResourceList::keys).collect();
     amounts
         .iter()
         .filter(|(name, _)| named.iter().any(|one| one == name))
@@ -196,18 +192,18 @@ fn pod_level(spec: &PodSpec, list: impl Fn(Option<&ResourceRequirements>) -> Res
         .collect()
 }
 
-/// Whether an init container goes on running beside the others.
+/// Whether an init container is a sidecar (`restartPolicy: Always`).
 #[must_use]
 pub fn is_sidecar(container: &Container) -> bool {
     container.restart_policy.as_deref() == Some("Always")
 }
 
-/// How gently a Pod is treated when its node runs short.
+/// A Pod's quality-of-service class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QosClass {
-    /// Asks for nothing.
+    /// No requests or limits.
     BestEffort,
-    /// Asks for something.
+    /// Some requests or limits, but not enough for `Guaranteed`.
     Burstable,
     /// Every container has limits for CPU and memory, and requests equal to them.
     Guaranteed,
@@ -225,7 +221,7 @@ impl QosClass {
     }
 }
 
-/// The class of a Pod. Only CPU and memory count.
+/// Only CPU and memory count.
 #[must_use]
 pub fn qos_class(spec: &PodSpec) -> QosClass {
     let containers = || spec.containers.iter().chain(spec.init_containers.iter().flatten());
@@ -233,11 +229,11 @@ pub fn qos_class(spec: &PodSpec) -> QosClass {
     let counted = if spec.resources.is_some() { vec![spec.resources.as_ref()] } else { of_containers };
     let (mut requests, mut limits, mut all_limited) = ([0_i64; 2], [0_i64; 2], true);
     for resources in counted {
-        let asked = Resources::of(resources.and_then(|all| all.requests.as_ref()));
+        let requested = Resources::of(resources.and_then(|all| all.requests.as_ref()));
         let limited = Resources::of(resources.and_then(|all| all.limits.as_ref()));
         all_limited &= limited.milli_cpu > 0 && limited.memory > 0;
         for (index, name) in ["cpu", "memory"].into_iter().enumerate() {
-            requests[index] += asked.amount(name).max(0);
+            requests[index] += requested.amount(name).max(0);
             limits[index] += limited.amount(name).max(0);
         }
     }
@@ -282,11 +278,11 @@ mod tests {
     fn a_pod_that_asks_for_nothing_counts_for_something_in_scores() {
         let pod = spec(json!({"containers": [{"name": "a"}, {"name": "b"}]}));
         assert!(pod_requests(&pod).is_empty());
-        assert_eq!(non_zero_requests(&pod), NonZero { milli_cpu: 200, memory: 400 << 20 });
+        assert_eq!(non_zero_requests(&pod), NonZeroRequests { milli_cpu: 200, memory: 400 << 20 });
     }
 
     #[test]
-    fn requests_of_the_pod_stand_above_those_of_its_containers() {
+    fn pod_level_requests_override_container_requests() {
         let pod = spec(json!({"containers": [container("200m", "64Mi")], "resources": {"requests": {"cpu": "1"}}}));
         let sum = pod_requests(&pod);
         assert_eq!((sum.milli_cpu, sum.memory), (1000, 64 << 20));
@@ -299,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn classes_of_service() {
+    fn qos_classes() {
         let of = |resources: Value| qos_class(&spec(json!({"containers": [{"name": "c", "resources": resources}]})));
         assert_eq!(of(json!({})), QosClass::BestEffort);
         assert_eq!(of(json!({"requests": {"cpu": "1"}})), QosClass::Burstable);

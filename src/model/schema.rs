@@ -1,13 +1,13 @@
-//! The documentation of the built-in kinds as JSON Schema: what `kubectl explain` reads.
+//! JSON Schemas of the built-in kinds, as `kubectl explain` uses them.
 //!
-//! **Simplified:** of the allowed values of a field only the names are told, not what each of them means.
+//! **Simplified:** enum values are listed without their descriptions.
 
 use std::borrow::Cow;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
-use super::api_types::{Field, Fields, MessageId, Shape, Type};
+use super::api_types::{Cardinality, Field, Fields, MessageId, Type};
 use super::kind::Kind;
 use super::kinds::with_kinds;
 use super::{Pod, core};
@@ -15,7 +15,7 @@ use super::{Pod, core};
 /// Declares [`of`].
 macro_rules! schemas {
     ({} $($kind:ident($type:ty)),+ $(,)?) => {
-        /// The schema of a kind; what it refers to stands under `$defs`.
+        /// The schema of a kind, with referenced types under `$defs`.
         #[must_use]
         pub fn of(kind: Kind) -> Value {
             match kind {
@@ -31,8 +31,8 @@ with_kinds!(schemas);
 /// Declares [`definitions`].
 macro_rules! all_types {
     ({ $($other:ty),+ $(,)? } $($kind:ident($type:ty)),+ $(,)?) => {
-        /// Every type of the API under upstream's name (`io.k8s.api.core.v1.PodSpec`): the kinds, what they consist of, and
-        /// what requests carry. References have the form of [`of`].
+        /// The schema of every API type by its upstream name (`io.k8s.api.core.v1.PodSpec`): kinds, nested types and request
+        /// bodies. References have the same form as in [`of`].
         #[must_use]
         pub fn definitions() -> Map<String, Value> {
             let mut generator = SchemaGenerator::default();
@@ -83,22 +83,22 @@ fn root<T: JsonSchema>() -> Value {
     root
 }
 
-/// Adds to the fields of a type the values that they allow, which the wire types do not carry.
+/// Adds the enum values of a type's fields, which the `k8s_openapi` schemas lack.
 fn add_values(name: &str, schema: &mut Value) {
     let fields = Fields::get();
     let properties = schema.get_mut("properties").and_then(Value::as_object_mut);
-    if let (Some(id), Some(properties)) = (fields.of_definition(name), properties) {
-        add_values_of(fields, id, properties);
+    if let (Some(id), Some(properties)) = (fields.message_for_definition(name), properties) {
+        add_message_enums(fields, id, properties);
     }
 }
 
-fn add_values_of(fields: &Fields, id: MessageId, properties: &mut Map<String, Value>) {
+fn add_message_enums(fields: &Fields, id: MessageId, properties: &mut Map<String, Value>) {
     for field in fields.message(id).into_iter().flat_map(|message| &message.fields) {
         match (field.json, field.type_) {
-            (None, Type::Message(inner)) => add_values_of(fields, inner, properties),
-            (Some(name), _) if !field.values.is_empty() => {
+            (None, Type::Message(inner)) => add_message_enums(fields, inner, properties),
+            (Some(name), _) if !field.enum_values.is_empty() => {
                 if let Some(property) = properties.get_mut(name).and_then(Value::as_object_mut) {
-                    add_values_to(field, property);
+                    add_field_enum(field, property);
                 }
             }
             _ => {}
@@ -106,16 +106,16 @@ fn add_values_of(fields: &Fields, id: MessageId, properties: &mut Map<String, Va
     }
 }
 
-fn add_values_to(field: &Field, property: &mut Map<String, Value>) {
-    let values: Vec<_> = field.values.iter().map(|value| format!(" - `{value:?}`")).collect();
+fn add_field_enum(field: &Field, property: &mut Map<String, Value>) {
+    let values: Vec<_> = field.enum_values.iter().map(|value| format!(" - `{value:?}`")).collect();
     let description = property.get("description").and_then(Value::as_str).unwrap_or_default();
     let description = format!("{description}\n\nPossible enum values:\n{}", values.join("\n"));
     property.insert("description".into(), description.into());
-    let holder = match (field.shape, property.get_mut("items")) {
-        (Shape::List, Some(Value::Object(items))) => items,
+    let target = match (field.cardinality, property.get_mut("items")) {
+        (Cardinality::List, Some(Value::Object(items))) => items,
         _ => property,
     };
-    holder.insert("enum".into(), field.values.clone().into());
+    target.insert("enum".into(), field.enum_values.clone().into());
 }
 
 /// The schema that `reference` (`#/$defs/…`) names inside `root`.

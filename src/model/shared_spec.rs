@@ -1,5 +1,5 @@
-//! Deployments and ReplicaSets: every Pod that starts changes their status, and the spec with its template is ten times as
-//! large, so all states of one share it.
+//! Deployment and ReplicaSet types with a reference-counted spec. Every Pod start changes their status, and the spec is ten
+//! times as large, so revisions share it.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -15,16 +15,14 @@ macro_rules! shares_spec {
         $(#[$doc])*
         #[derive(Clone, Debug, Default, PartialEq)]
         pub struct $name {
-            /// Its metadata.
             pub metadata: ObjectMeta,
-            /// What was asked for. Change it through `spec_mut`.
+            /// Modify it through `spec_mut`.
             pub spec: Option<Arc<wire::$spec>>,
-            /// What its controller reported.
             pub status: Option<wire::$status>,
         }
 
         impl $name {
-            /// The spec, empty if there was none, copied if anyone else holds it.
+            /// Copy-on-write access to the spec, which is created if absent.
             pub fn spec_mut(&mut self) -> &mut wire::$spec {
                 Arc::make_mut(self.spec.get_or_insert_default())
             }

@@ -1,8 +1,8 @@
-//! "Did you mean": the known word closest to what was typed.
+//! "Did you mean" suggestions by edit distance.
 
-/// The candidate that takes the fewest edits to reach from `typed`, if it is close enough to be meant.
+/// The candidate with the smallest case-insensitive edit distance to `typed`; the first wins a tie.
 ///
-/// Letters, capitals aside, may be wrong, missing, extra or swapped: one in three, and at least one. The first of equals wins.
+/// Allows one edit per three characters, and at least one.
 #[must_use]
 pub fn closest<'c>(typed: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
     let typed = typed.to_lowercase();
@@ -12,23 +12,23 @@ pub fn closest<'c>(typed: &str, candidates: impl IntoIterator<Item = &'c str>) -
     (best.0 <= edits_max).then_some(best.1)
 }
 
-/// How many letters must be changed, added, removed or swapped with their neighbour (optimal string alignment).
+/// Optimal string alignment distance: substitutions, insertions, deletions and adjacent transpositions.
 #[must_use]
 pub fn edit_distance(one: &str, other: &str) -> usize {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
-    let mut before = vec![0; other.len() + 1];
-    let mut above: Vec<usize> = (0..=other.len()).collect();
-    for (row, letter) in one.iter().enumerate() {
+    let mut second_previous_row = vec![0; other.len() + 1];
+    let mut previous_row: Vec<usize> = (0..=other.len()).collect();
+    for (row, left) in one.iter().enumerate() {
         let mut current = vec![row + 1];
-        for (column, rival) in other.iter().enumerate() {
-            let swapped = row > 0 && column > 0 && *letter == other[column - 1] && one[row - 1] == *rival;
-            let change = above[column] + usize::from(letter != rival);
-            let step = change.min(above[column + 1] + 1).min(current[column] + 1);
-            current.push(if swapped { step.min(before[column - 1] + 1) } else { step });
+        for (column, right) in other.iter().enumerate() {
+            let swapped = row > 0 && column > 0 && *left == other[column - 1] && one[row - 1] == *right;
+            let change = previous_row[column] + usize::from(left != right);
+            let step = change.min(previous_row[column + 1] + 1).min(current[column] + 1);
+            current.push(if swapped { step.min(second_previous_row[column - 1] + 1) } else { step });
         }
-        before = std::mem::replace(&mut above, current);
+        second_previous_row = std::mem::replace(&mut previous_row, current);
     }
-    above[other.len()]
+    previous_row[other.len()]
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Simulated instants as the timestamps of the API, and back.
+//! Conversion between simulated time and API timestamps.
 
 use jiff::SignedDuration;
 pub use jiff::Timestamp;
@@ -8,17 +8,17 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, Time};
 
 use podlab_engine::{SimDuration, SimTime};
 
-/// The calendar instant at which every cluster is born: 2026-01-05 08:00:00 UTC, a Monday, in seconds since 1970.
-const BIRTH: i64 = 1_767_600_000;
+/// The wall-clock time at which every simulation starts: Monday 2026-01-05 08:00:00 UTC.
+const EPOCH_UNIX_SECONDS: i64 = 1_767_600_000;
 
-/// The calendar instant of `at`.
+/// The wall-clock time that corresponds to `at`.
 #[must_use]
 pub fn timestamp(at: SimTime) -> Timestamp {
     let since = SignedDuration::from_micros(i64::try_from(at.as_micros()).unwrap_or(i64::MAX));
-    Timestamp::from_second(BIRTH).and_then(|birth| birth.checked_add(since)).unwrap_or(Timestamp::MAX)
+    Timestamp::from_second(EPOCH_UNIX_SECONDS).and_then(|epoch| epoch.checked_add(since)).unwrap_or(Timestamp::MAX)
 }
 
-/// The time zone of that name, from the database that comes with the program; names are taken to the letter.
+/// Looks up a time zone in the bundled database; the name is case-sensitive.
 #[must_use]
 pub fn zone(name: &str) -> Option<TimeZone> {
     if name == "UTC" {
@@ -28,7 +28,7 @@ pub fn zone(name: &str) -> Option<TimeZone> {
     (zone.iana_name() == Some(name)).then_some(zone)
 }
 
-/// `at` as RFC 3339 has it in a zone: `2026-03-10T09:00:00-04:00`, with `Z` in UTC.
+/// Formats `at` as RFC 3339 in `zone`: `2026-03-10T09:00:00-04:00`, with `Z` for UTC.
 #[must_use]
 pub fn rfc3339_in(at: SimTime, zone: TimeZone) -> String {
     let zoned = timestamp(SimTime::from_secs(at.as_secs())).to_zoned(zone);
@@ -54,14 +54,13 @@ pub fn file_time(at: SimTime) -> String {
     timestamp(at).strftime("%Y-%m-%d %H:%M:%S.%9f +0000").to_string()
 }
 
-/// The instant behind a timestamp; birth for anything earlier.
+/// The inverse of [`timestamp`]; times before the epoch map to zero.
 #[must_use]
 pub fn sim_time(at: Timestamp) -> SimTime {
-    let micros = at.as_microsecond() - BIRTH * 1_000_000;
+    let micros = at.as_microsecond() - EPOCH_UNIX_SECONDS * 1_000_000;
     SimTime::from_micros(u64::try_from(micros).unwrap_or(0))
 }
 
-/// How long before `now` the timestamp `at` lies.
 #[must_use]
 pub fn age(at: &Time, now: SimTime) -> SimDuration {
     now.since(sim_time(at.0))
@@ -72,7 +71,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn instants_survive_the_calendar() {
+    fn sim_time_round_trips_through_timestamps() {
         let at = SimTime::from_micros(12_345_678);
         assert_eq!(sim_time(timestamp(at)), at);
         assert_eq!(timestamp(SimTime::ZERO).to_string(), "2026-01-05T08:00:00Z");

@@ -1,4 +1,4 @@
-//! Taints and what tolerates them.
+//! Matching of tolerations against taints.
 //!
 //! Models `staging/src/k8s.io/component-helpers/scheduling/corev1/helpers.go`.
 
@@ -14,7 +14,7 @@ pub fn is_tolerated(tolerations: &[Toleration], taint: &Taint) -> bool {
 #[must_use]
 pub fn tolerates(toleration: &Toleration, taint: &Taint) -> bool {
     let fits =
-        |wanted: &Option<String>, held: &str| wanted.as_deref().is_none_or(|text| text.is_empty() || text == held);
+        |wanted: &Option<String>, actual: &str| wanted.as_deref().is_none_or(|text| text.is_empty() || text == actual);
     if !fits(&toleration.effect, &taint.effect) || !fits(&toleration.key, &taint.key) {
         return false;
     }

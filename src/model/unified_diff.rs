@@ -1,6 +1,6 @@
-//! The difference of two texts, as `diff -u` shows it, without the lines that name files.
+//! Unified diffs (`diff -u`) without the file header lines.
 //!
-//! [`unified`] keeps as many lines as can be, as `diff` does; [`unified_by_runs`] keeps long runs of lines.
+//! [`unified`] finds a minimal diff, as `diff` does; [`unified_difflib`] prefers long matching blocks.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -8,10 +8,9 @@ use std::ops::Range;
 /// Unchanged lines around a change.
 const CONTEXT: usize = 3;
 
-/// What became of a line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Edit {
-    Kept,
+    Unchanged,
     Removed,
     Added,
 }
@@ -19,36 +18,36 @@ enum Edit {
 /// The hunks that turn `old` into `new`, each line with its line feed; empty when they are the same.
 #[must_use]
 pub fn unified(old: &[String], new: &[String]) -> String {
-    hunks(&edits(old, new))
+    format_hunks(&lcs_edits(old, new))
 }
 
-/// The same as the API server finds them. Source: Python's `difflib`, of which it uses a translation.
+/// Like [`unified`], with the API server's algorithm. Source: Python's `difflib`, of which it uses a port.
 #[must_use]
-pub fn unified_by_runs(old: &[String], new: &[String]) -> String {
+pub fn unified_difflib(old: &[String], new: &[String]) -> String {
     let mut edits = Vec::new();
     Matcher::new(old, new).compare(0..old.len(), 0..new.len(), &mut edits);
-    hunks(&edits)
+    format_hunks(&edits)
 }
 
-fn hunks(edits: &[(Edit, &str)]) -> String {
+fn format_hunks(edits: &[(Edit, &str)]) -> String {
     let mut text = String::new();
     let mut start = 0;
-    while let Some(first) = (start..edits.len()).find(|at| edits[*at].0 != Edit::Kept) {
+    while let Some(first) = (start..edits.len()).find(|at| edits[*at].0 != Edit::Unchanged) {
         let from = first.saturating_sub(CONTEXT).max(start);
         let mut last = first;
         while let Some(next) =
-            (last + 1..edits.len().min(last + 2 * CONTEXT + 2)).rfind(|at| edits[*at].0 != Edit::Kept)
+            (last + 1..edits.len().min(last + 2 * CONTEXT + 2)).rfind(|at| edits[*at].0 != Edit::Unchanged)
         {
             last = next;
         }
         let to = (last + CONTEXT + 1).min(edits.len());
-        hunk(edits, from, to, &mut text);
+        write_hunk(edits, from, to, &mut text);
         start = to;
     }
     text
 }
 
-fn hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String) {
+fn write_hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String) {
     let lines = |range: std::ops::Range<usize>, other: Edit| {
         edits.get(range).unwrap_or_default().iter().filter(|(edit, _)| *edit != other).count()
     };
@@ -57,7 +56,7 @@ fn hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String) {
     text.push_str(&format!("@@ -{},{old} +{},{new} @@\n", old_before + 1, new_before + 1));
     for (edit, line) in &edits[from..to] {
         text.push(match edit {
-            Edit::Kept => ' ',
+            Edit::Unchanged => ' ',
             Edit::Removed => '-',
             Edit::Added => '+',
         });
@@ -66,20 +65,20 @@ fn hunk(edits: &[(Edit, &str)], from: usize, to: usize, text: &mut String) {
     }
 }
 
-/// Every line of both texts once, by their longest common subsequence.
-fn edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
+/// The edit script from the longest common subsequence.
+fn lcs_edits<'a>(old: &'a [String], new: &'a [String]) -> Vec<(Edit, &'a str)> {
     let prefix = old.iter().zip(new).take_while(|(one, other)| one == other).count();
     let rest = (&old[prefix..], &new[prefix..]);
     let suffix = rest.0.iter().rev().zip(rest.1.iter().rev()).take_while(|(one, other)| one == other).count();
     let (old_middle, new_middle) = (&rest.0[..rest.0.len() - suffix], &rest.1[..rest.1.len() - suffix]);
-    let kept = |lines: &'a [String]| lines.iter().map(|line| (Edit::Kept, line.as_str()));
-    let mut edits: Vec<_> = kept(&old[..prefix]).collect();
-    middle(old_middle, new_middle, &mut edits);
-    edits.extend(kept(&old[old.len() - suffix..]));
+    let unchanged = |lines: &'a [String]| lines.iter().map(|line| (Edit::Unchanged, line.as_str()));
+    let mut edits: Vec<_> = unchanged(&old[..prefix]).collect();
+    diff_middle(old_middle, new_middle, &mut edits);
+    edits.extend(unchanged(&old[old.len() - suffix..]));
     edits
 }
 
-fn middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
+fn diff_middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a str)>) {
     // common[i][j]: how many lines old[i..] and new[j..] have in common.
     let mut common = vec![vec![0_u32; new.len() + 1]; old.len() + 1];
     for i in (0..old.len()).rev() {
@@ -91,7 +90,7 @@ fn middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a s
     let (mut i, mut j) = (0, 0);
     while i < old.len() || j < new.len() {
         if i < old.len() && j < new.len() && old[i] == new[j] {
-            edits.push((Edit::Kept, &old[i]));
+            edits.push((Edit::Unchanged, &old[i]));
             (i, j) = (i + 1, j + 1);
         } else if i < old.len() && (j == new.len() || common[i + 1][j] >= common[i][j + 1]) {
             edits.push((Edit::Removed, &old[i]));
@@ -103,29 +102,29 @@ fn middle<'a>(old: &'a [String], new: &'a [String], edits: &mut Vec<(Edit, &'a s
     }
 }
 
-/// Texts of so many lines have lines too common to begin a match with, those that stand there more often than once in a hundred.
-const COMMON_FROM: usize = 200;
+/// From this length on, lines that make up more than 1% of the new text cannot start a match.
+const AUTOJUNK_MIN_LINES: usize = 200;
 
-/// Two texts, and where the lines of the new one are.
+/// difflib's `SequenceMatcher`; `positions` indexes the lines of `new`.
 struct Matcher<'a> {
     old: &'a [String],
     new: &'a [String],
-    places: BTreeMap<&'a str, Vec<usize>>,
+    positions: BTreeMap<&'a str, Vec<usize>>,
 }
 
 impl<'a> Matcher<'a> {
     fn new(old: &'a [String], new: &'a [String]) -> Self {
-        let mut places: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        let mut positions: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for (index, line) in new.iter().enumerate() {
-            places.entry(line).or_default().push(index);
+            positions.entry(line).or_default().push(index);
         }
-        if new.len() >= COMMON_FROM {
-            places.retain(|_, indices| indices.len() <= new.len() / 100 + 1);
+        if new.len() >= AUTOJUNK_MIN_LINES {
+            positions.retain(|_, indices| indices.len() <= new.len() / 100 + 1);
         }
-        Self { old, new, places }
+        Self { old, new, positions }
     }
 
-    /// The longest run of lines that both have stays, then the longest on each side of it, and so on.
+    /// Keeps the longest matching block and recurses on both sides of it.
     fn compare(&self, old: Range<usize>, new: Range<usize>, edits: &mut Vec<(Edit, &'a str)>) {
         let (at_old, at_new, length) = self.longest_run(old.clone(), new.clone());
         if length == 0 {
@@ -134,19 +133,19 @@ impl<'a> Matcher<'a> {
             return;
         }
         self.compare(old.start..at_old, new.start..at_new, edits);
-        edits.extend(self.old[at_old..at_old + length].iter().map(|line| (Edit::Kept, line.as_str())));
+        edits.extend(self.old[at_old..at_old + length].iter().map(|line| (Edit::Unchanged, line.as_str())));
         self.compare(at_old + length..old.end, at_new + length..new.end, edits);
     }
 
-    /// The first among the longest: where it begins in both, and how long it is.
+    /// The earliest longest matching block: start in `old`, start in `new`, length.
     fn longest_run(&self, old: Range<usize>, new: Range<usize>) -> (usize, usize, usize) {
         let (mut at_old, mut at_new, mut length) = (old.start, new.start, 0);
-        // How long the run is that ends at a line of the new text, and at the line before of the old one.
+        // `runs[j]` is the length of the match that ends at `new[j]` and `old[i - 1]`.
         let mut runs: BTreeMap<usize, usize> = BTreeMap::new();
         for i in old.clone() {
             let mut next = BTreeMap::new();
-            let places = self.places.get(self.old[i].as_str()).into_iter().flatten();
-            for j in places.copied().filter(|j| new.contains(j)) {
+            let positions = self.positions.get(self.old[i].as_str()).into_iter().flatten();
+            for j in positions.copied().filter(|j| new.contains(j)) {
                 let run = j.checked_sub(1).and_then(|before| runs.get(&before)).unwrap_or(&0) + 1;
                 next.insert(j, run);
                 if run > length {
@@ -155,7 +154,7 @@ impl<'a> Matcher<'a> {
             }
             runs = next;
         }
-        // Common lines may stand at its ends.
+        // Extend the match at both ends over lines too frequent to be indexed.
         while at_old > old.start && at_new > new.start && self.old[at_old - 1] == self.new[at_new - 1] {
             (at_old, at_new, length) = (at_old - 1, at_new - 1, length + 1);
         }

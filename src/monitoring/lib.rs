@@ -1,7 +1,7 @@
-//! Add-ons that watch a cluster: the metrics server, and the availability of the API groups that such add-ons serve.
+//! Monitoring add-ons: metrics-server, Heapster and the APIService availability controller.
 //!
-//! What comes in: counters that kubelets tell, requests that an API server hands on. What goes out: NodeMetrics and PodMetrics, the
-//! condition `Available` of APIServices. Nothing here runs in a cluster that has no such add-on, but one watch of APIServices.
+//! Inputs: kubelet counters and requests proxied by the API server. Outputs: NodeMetrics, PodMetrics and the `Available`
+//! condition of APIServices. In a cluster without these add-ons, only the APIService watch runs.
 //!
 //! Reading order: [`points`], [`metrics_server`], [`heapster`], [`api_services`].
 

@@ -1,4 +1,4 @@
-//! The last two measurements of every node and container: use of the processor is what lies between them.
+//! The last two metric points of every node and container. CPU usage is the rate between them.
 //!
 //! Models `pkg/storage` of metrics-server 0.8 (<https://github.com/kubernetes-sigs/metrics-server>).
 
@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::metrics::{Measured, Usage};
+use podlab_model::metrics::{SampleWindow, Usage};
 
 /// A container that is younger than the resolution is measured from its start, if it is at least this old.
 /// Source: `freshContainerMinMetricsResolution`.
-const FRESH_MIN: SimDuration = SimDuration::from_secs(10);
+const FRESH_CONTAINER_MIN_AGE: SimDuration = SimDuration::from_secs(10);
 
 /// Namespace and name of a Pod.
 pub type PodName = (Arc<str>, Arc<str>);
@@ -18,9 +18,9 @@ pub type PodName = (Arc<str>, Arc<str>);
 /// Counters at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// Since when they count.
+    /// The start time of the node or container.
     pub started_at: SimTime,
-    /// When they were read.
+    /// The scrape time.
     pub at: SimTime,
     /// Processor time used since the start, in microseconds.
     pub cpu: u64,
@@ -28,7 +28,7 @@ pub struct Point {
     pub memory: u64,
 }
 
-/// What one round over all kubelets has brought.
+/// The result of one scrape of all kubelets.
 #[derive(Clone, Debug, Default)]
 pub struct Batch {
     /// By name of the node.
@@ -37,56 +37,56 @@ pub struct Batch {
     pub pods: BTreeMap<PodName, BTreeMap<Arc<str>, Point>>,
 }
 
-/// The last two rounds.
+/// The last two scrapes.
 #[derive(Clone, Debug, Default)]
 pub struct Points {
     last: Batch,
-    before: Batch,
+    previous: Batch,
 }
 
 impl Points {
-    /// Takes a round in; `resolution` is the time between two.
+    /// Stores a scrape; `resolution` is the scrape interval.
     pub fn store(&mut self, new: Batch, resolution: SimDuration) {
-        let mut before = Batch::default();
+        let mut previous = Batch::default();
         for (name, point) in &new.nodes {
             if let Some(last) = self.last.nodes.get(name).filter(|last| last.at < point.at) {
-                before.nodes.insert(Arc::clone(name), *last);
+                previous.nodes.insert(Arc::clone(name), *last);
             }
         }
         for (pod, containers) in &new.pods {
             let last = self.last.pods.get(pod);
-            let earlier = |(name, point): (&Arc<str>, &Point)| {
+            let with_baseline = |(name, point): (&Arc<str>, &Point)| {
                 let last = last.and_then(|last| last.get(name));
-                Some((Arc::clone(name), earlier(point, last, resolution)?))
+                Some((Arc::clone(name), baseline(point, last, resolution)?))
             };
-            let found: BTreeMap<_, _> = containers.iter().filter_map(earlier).collect();
+            let found: BTreeMap<_, _> = containers.iter().filter_map(with_baseline).collect();
             if !found.is_empty() {
-                before.pods.insert(pod.clone(), found);
+                previous.pods.insert(pod.clone(), found);
             }
         }
-        (self.last, self.before) = (new, before);
+        (self.last, self.previous) = (new, previous);
     }
 
-    /// Whether there is anything that could be told.
+    /// Whether any node or Pod has two points.
     #[must_use]
     pub fn is_ready(&self) -> bool {
-        !self.before.nodes.is_empty() || !self.before.pods.is_empty()
+        !self.previous.nodes.is_empty() || !self.previous.pods.is_empty()
     }
 
     /// What a node uses; `None` before it was measured twice.
     #[must_use]
-    pub fn node(&self, name: &str) -> Option<(Measured, Usage)> {
-        usage(self.last.nodes.get(name)?, self.before.nodes.get(name)?)
+    pub fn node(&self, name: &str) -> Option<(SampleWindow, Usage)> {
+        usage(self.last.nodes.get(name)?, self.previous.nodes.get(name)?)
     }
 
     /// What the containers of a Pod use; `None` before each of them was measured twice.
     #[must_use]
-    pub fn pod(&self, pod: &PodName) -> Option<(Measured, BTreeMap<String, Usage>)> {
-        let (last, before) = (self.last.pods.get(pod)?, self.before.pods.get(pod)?);
+    pub fn pod(&self, pod: &PodName) -> Option<(SampleWindow, BTreeMap<String, Usage>)> {
+        let (last, previous) = (self.last.pods.get(pod)?, self.previous.pods.get(pod)?);
         let mut containers = BTreeMap::new();
-        let mut earliest: Option<Measured> = None;
+        let mut earliest: Option<SampleWindow> = None;
         for (name, point) in last {
-            let (measured, usage) = usage(point, before.get(name)?)?;
+            let (measured, usage) = usage(point, previous.get(name)?)?;
             containers.insert(name.to_string(), usage);
             earliest = Some(earliest.filter(|first| first.timestamp <= measured.timestamp).unwrap_or(measured));
         }
@@ -94,22 +94,25 @@ impl Points {
     }
 }
 
-/// The point from which the use of a container counts.
-fn earlier(new: &Point, last: Option<&Point>, resolution: SimDuration) -> Option<Point> {
+/// The earlier point from which a container's CPU rate is computed.
+fn baseline(new: &Point, last: Option<&Point>, resolution: SimDuration) -> Option<Point> {
     let age = new.at.since(new.started_at);
-    if new.started_at < new.at && age < resolution && age >= FRESH_MIN {
+    if new.started_at < new.at && age < resolution && age >= FRESH_CONTAINER_MIN_AGE {
         return Some(Point { at: new.started_at, cpu: 0, ..*new });
     }
-    // A container that was started anew meanwhile has nothing to do with the old one.
+    // Points from before a container restart are not comparable.
     last.filter(|last| new.started_at < last.at && last.at < new.at).copied()
 }
 
-fn usage(last: &Point, before: &Point) -> Option<(Measured, Usage)> {
-    if last.started_at < before.started_at || last.cpu < before.cpu {
+fn usage(last: &Point, previous: &Point) -> Option<(SampleWindow, Usage)> {
+    if last.started_at < previous.started_at || last.cpu < previous.cpu {
         return None;
     }
-    let window = last.at.since(before.at);
-    Some((Measured { timestamp: last.at, window }, Usage::of(last.cpu - before.cpu, window, last.memory)))
+    let window = last.at.since(previous.at);
+    Some((
+        SampleWindow { timestamp: last.at, window },
+        Usage::from_cpu_time(last.cpu - previous.cpu, window, last.memory),
+    ))
 }
 
 #[cfg(test)]
@@ -118,7 +121,7 @@ mod tests {
 
     const RESOLUTION: SimDuration = SimDuration::from_secs(15);
 
-    fn round(started: u64, at: u64, cpu: u64) -> Batch {
+    fn scrape(started: u64, at: u64, cpu: u64) -> Batch {
         let point = Point { started_at: SimTime::from_secs(started), at: SimTime::from_secs(at), cpu, memory: 1 << 20 };
         let pods = [(("a".into(), "web".into()), [("web".into(), point)].into())].into();
         Batch { nodes: [("node-1".into(), Point { started_at: SimTime::ZERO, ..point })].into(), pods }
@@ -132,9 +135,9 @@ mod tests {
     #[test]
     fn a_pod_has_metrics_after_two_rounds() {
         let mut points = Points::default();
-        points.store(round(1, 30, 0), RESOLUTION);
+        points.store(scrape(1, 30, 0), RESOLUTION);
         assert!(!points.is_ready());
-        points.store(round(1, 45, 1_500_000), RESOLUTION);
+        points.store(scrape(1, 45, 1_500_000), RESOLUTION);
         assert_eq!(cpu(&points).unwrap(), "100m");
         assert_eq!(points.node("node-1").unwrap().0.window, RESOLUTION);
     }
@@ -142,9 +145,9 @@ mod tests {
     #[test]
     fn a_young_container_is_measured_from_its_start_and_a_restarted_one_anew() {
         let mut points = Points::default();
-        points.store(round(20, 30, 1_000_000), RESOLUTION);
+        points.store(scrape(20, 30, 1_000_000), RESOLUTION);
         assert_eq!(cpu(&points).unwrap(), "100m");
-        points.store(round(40, 45, 50_000), RESOLUTION);
+        points.store(scrape(40, 45, 50_000), RESOLUTION);
         assert_eq!(cpu(&points), None);
     }
 }

@@ -1,4 +1,4 @@
-//! An endpoint: an address behind a Service, as an EndpointSlice tells it.
+//! Service endpoints, read from EndpointSlices and indexed by Service.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -15,27 +15,24 @@ const SERVICE_NAME: &str = "kubernetes.io/service-name";
 /// One address behind a Service.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endpoint {
-    /// The address.
     pub ip: IpAddr,
     /// Gets new connections.
     pub is_ready: bool,
-    /// Answers, although it may be on its way out.
+    /// Passes its readiness probe, although it may be terminating.
     pub is_serving: bool,
-    /// On its way out.
     pub is_terminating: bool,
     /// Ports by the name that the Service gives them; empty for an unnamed port. All endpoints of a slice share them.
     pub ports: Arc<BTreeMap<Arc<str>, u16>>,
-    /// The node it is on.
     pub node: Arc<str>,
-    /// The host name that makes it reachable by a name of its own.
+    /// Gives the endpoint its own DNS name.
     pub hostname: Option<Arc<str>>,
     /// The name of the Pod behind it.
     pub pod: Arc<str>,
-    /// Whom it is meant for, if the Service wants traffic to stay near.
+    /// Topology hints, if the Service prefers nearby endpoints.
     pub hints: Option<Arc<Hints>>,
 }
 
-/// Nodes and zones whose clients an endpoint is meant for.
+/// The nodes and zones that should use an endpoint.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Hints {
     nodes: Vec<String>,
@@ -43,13 +40,11 @@ pub struct Hints {
 }
 
 impl Hints {
-    /// Whether clients on this node are meant.
     #[must_use]
     pub fn is_for_node(&self, node: &str) -> bool {
         self.nodes.iter().any(|one| one == node)
     }
 
-    /// Whether clients in this zone are meant.
     #[must_use]
     pub fn is_for_zone(&self, zone: &str) -> bool {
         self.zones.iter().any(|one| one == zone)
@@ -61,18 +56,15 @@ impl Hints {
 pub struct Endpoints(Arc<[Arc<[Endpoint]>]>);
 
 impl Endpoints {
-    /// All of them.
     pub fn iter(&self) -> impl Iterator<Item = &Endpoint> {
         self.0.iter().flat_map(|slice| slice.iter())
     }
 
-    /// How many there are.
     #[must_use]
     pub fn len(&self) -> usize {
         self.0.iter().map(|slice| slice.len()).sum()
     }
 
-    /// Whether there are none.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
@@ -89,24 +81,21 @@ impl FromIterator<Arc<[Endpoint]>> for Endpoints {
 #[derive(Clone, Debug, Default)]
 pub struct SliceIndex(BTreeMap<ServiceName, BTreeMap<Arc<str>, Arc<[Endpoint]>>>);
 
-/// What a slice of a Service held before it changed, and what it holds now.
+/// A slice's endpoints before and after a change.
 #[derive(Clone, Debug)]
 pub struct SliceChange {
-    /// The Service.
     pub service: ServiceName,
-    /// Its endpoints before.
     pub before: Arc<[Endpoint]>,
-    /// Its endpoints now.
     pub after: Arc<[Endpoint]>,
 }
 
 impl SliceIndex {
-    /// Takes in a slice as it is now, or that it is gone. Slices of no Service are passed over.
-    pub fn note(&mut self, slice: &EndpointSlice, is_gone: bool) -> Option<SliceChange> {
+    /// Stores or removes a slice. Ignores slices that belong to no Service.
+    pub fn update(&mut self, slice: &EndpointSlice, is_deleted: bool) -> Option<SliceChange> {
         let service: ServiceName = (slice.metadata.namespace().into(), slice.metadata.label(SERVICE_NAME)?.into());
         let slices = self.0.entry(service.clone()).or_default();
-        let after: Arc<[Endpoint]> = if is_gone { Arc::default() } else { Endpoint::of_slice(slice).collect() };
-        let before = if is_gone {
+        let after: Arc<[Endpoint]> = if is_deleted { Arc::default() } else { Endpoint::from_slice(slice).collect() };
+        let before = if is_deleted {
             slices.remove(slice.metadata.name())
         } else {
             slices.insert(slice.metadata.name().into(), Arc::clone(&after))
@@ -117,7 +106,6 @@ impl SliceIndex {
         Some(SliceChange { service, before: before.unwrap_or_default(), after })
     }
 
-    /// The endpoints of a Service.
     #[must_use]
     pub fn endpoints(&self, service: &ServiceName) -> Endpoints {
         self.0.get(service).into_iter().flat_map(BTreeMap::values).cloned().collect()
@@ -125,8 +113,8 @@ impl SliceIndex {
 }
 
 impl Endpoint {
-    /// The endpoints of a slice. A condition that is not given counts as the API says: ready and serving, not terminating.
-    pub fn of_slice(slice: &EndpointSlice) -> impl Iterator<Item = Self> + '_ {
+    /// Missing conditions take the API's defaults: ready and serving, not terminating.
+    pub fn from_slice(slice: &EndpointSlice) -> impl Iterator<Item = Self> + '_ {
         let ports = Arc::new(ports_of(slice));
         slice.endpoints.iter().flatten().filter_map(move |endpoint| {
             let ip = endpoint.addresses.first()?.parse().ok()?;

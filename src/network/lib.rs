@@ -1,19 +1,17 @@
-//! Addresses, Services and names: why a request reaches a Pod or does not.
+//! Cluster networking: Services, kube-proxy, DNS, NetworkPolicies, ingress controllers and load generation.
 //!
-//! [`Network`] is what kube-proxy and the cluster's DNS know, told through watches like everyone else. Every node has a
-//! kube-proxy that programs a change of endpoints after a delay of its own, so for a moment some nodes still send requests
-//! to a Pod that is gone. [`Load`] sends requests at a rate and counts what became of each.
+//! [`Network`] is the state of kube-proxy and the cluster DNS, fed by watches. Each node's kube-proxy programs an endpoint
+//! change after its own delay, so some nodes briefly keep sending requests to a deleted Pod. [`Load`] sends requests at a fixed
+//! rate and counts their outcomes.
 //!
-//! [`Policies`] is what the agents of a network plugin know of NetworkPolicies, and [`Plugin`] how the plugins carry packets.
+//! [`Policies`] is the NetworkPolicy agent's state, and [`Plugin`] describes how each network plugin carries packets.
 //!
-//! **Not modelled yet.** UDP but for DNS, and the rules of kube-proxy one by one: only what they choose, what they
-//! are called and what they cost.
+//! **Not modelled.** UDP other than DNS, and individual kube-proxy rules: only their decisions, names and cost.
 //!
 //! Reading order: [`endpoint`], [`service_table`], [`network`], [`proxy`], [`plugin`], [`policies`], [`verdict`], [`dns`],
-//! [`load`], [`departure`]; [`metallb`] and [`balancer`] are the doors that can be installed.
+//! [`load`], [`removed_endpoints`]; [`metallb`] and [`balancer`] are the optional load-balancer and ingress controllers.
 
 pub mod balancer;
-pub mod departure;
 pub mod dns;
 pub mod endpoint;
 pub mod load;
@@ -22,17 +20,25 @@ pub mod network;
 pub mod plugin;
 pub mod policies;
 pub mod proxy;
+pub mod removed_endpoints;
 pub mod service_table;
 pub mod verdict;
 
-pub use balancer::{Entry, Failure, HaProxy, HttpBalancer, IngressNginx, Passage, Traefik, Upstream};
-pub use departure::Departure;
-pub use dns::{CoreDns, Kubernetes, NameServers, Question, Reply, Told, World};
+pub use balancer::{
+    AccessLogEntry, HaProxy, HttpBalancer, IngressNginx, RoutingDecision, Traefik, Upstream, UpstreamError,
+};
+pub use dns::{CoreDns, ExternalDns, Kubernetes, NameServers, Query, QueryResult, Reply};
 pub use endpoint::Endpoint;
-pub use load::{Load, LoadSpec, LoadStand, LoadStats, Outcome};
+pub use load::{Load, LoadSource, LoadSpec, LoadStats, Outcome};
 pub use metallb::MetalLb;
 pub use network::{CLUSTER_DNS, CLUSTER_DOMAIN, Network};
-pub use plugin::{Plugin, WIRE_MTU};
+pub use plugin::{ETHERNET_MTU, Plugin};
 pub use policies::Policies;
-pub use proxy::{Asker, Choice, Mode, ProxySpec, Route, Why};
+pub use proxy::{BlockReason, Choice, ConnectionSource, Mode, ProxySpec, Route};
+pub use removed_endpoints::RemovedEndpoint;
 pub use verdict::{Denial, Direction, Flow};
+
+#[deprecated(note = "renamed to `LoadSource`")]
+pub type LoadStand = LoadSource;
+#[deprecated(note = "renamed to `ConnectionSource`")]
+pub type Asker<'a> = ConnectionSource<'a>;

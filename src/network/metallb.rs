@@ -1,8 +1,8 @@
-//! MetalLB's controller: gives Services of type LoadBalancer addresses out of pools.
+//! MetalLB's controller: assigns addresses from pools to Services of type LoadBalancer.
 //!
-//! Models <https://github.com/metallb/metallb>, `controller/service.go` and `internal/allocator`: the first pool with
-//! `autoAssign` that has a free address; `metallb.io/loadBalancerIPs` and `spec.loadBalancerIP` ask for one. Who answers for the
-//! address is told by the speakers (`announcing from node`).
+//! Models <https://github.com/metallb/metallb>, `controller/service.go` and `internal/allocator`: uses the first pool with
+//! `autoAssign` that has a free address; `metallb.io/loadBalancerIPs` and `spec.loadBalancerIP` request a specific one.
+//! Announcing the address is the speakers' job (`announcing from node`).
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -13,22 +13,20 @@ use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::core::{LoadBalancerIngress, Service};
 use podlab_model::{Kind, Meta, Object, Resource, custom_kind};
 
-/// The definition of pools.
-const POOLS: &str = "ipaddresspools.metallb.io";
-/// Annotations by which a Service asks for addresses, new and old.
-const WISHES: [&str; 2] = ["metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs"];
+const POOL_CRD: &str = "ipaddresspools.metallb.io";
+/// The current and the legacy annotation.
+const REQUESTED_IP_ANNOTATIONS: [&str; 2] = ["metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs"];
 
-/// The controller.
 #[derive(Clone, Debug)]
 pub struct MetalLb {
     services: Informer,
     definitions: Informer,
     pools: Option<Informer>,
     recorder: Recorder,
-    /// What was given, so that nothing is given twice before the watch tells of it.
-    given: BTreeMap<(Arc<str>, Arc<str>), Ipv4Addr>,
-    /// What was said last of Services that got nothing.
-    refused: BTreeMap<(Arc<str>, Arc<str>), String>,
+    /// Prevents assigning an address twice before the watch reports the first assignment.
+    assigned: BTreeMap<(Arc<str>, Arc<str>), Ipv4Addr>,
+    /// The last allocation error per Service, to avoid repeating its Event.
+    last_failures: BTreeMap<(Arc<str>, Arc<str>), String>,
 }
 
 impl Default for MetalLb {
@@ -38,19 +36,20 @@ impl Default for MetalLb {
             definitions: Informer::new(1, Kind::CustomResourceDefinition),
             pools: None,
             recorder: Recorder::new("metallb-controller"),
-            given: BTreeMap::new(),
-            refused: BTreeMap::new(),
+            assigned: BTreeMap::new(),
+            last_failures: BTreeMap::new(),
         }
     }
 }
 
 impl MetalLb {
-    fn find_pools(&mut self, ctx: &mut Ctx<'_>) {
+    fn watch_pools_if_defined(&mut self, ctx: &mut Ctx<'_>) {
         if self.pools.is_some() {
             return;
         }
         let definitions = self.definitions.store().iter().filter_map(CustomResourceDefinition::of);
-        let kinds = definitions.filter(|one| one.metadata.name() == POOLS).flat_map(|one| custom_kind::kinds_of(one));
+        let kinds =
+            definitions.filter(|one| one.metadata.name() == POOL_CRD).flat_map(|one| custom_kind::kinds_of(one));
         if let Some(kind) = kinds.last() {
             let mut informer = Informer::new(2, kind);
             informer.start(ctx);
@@ -58,7 +57,7 @@ impl MetalLb {
         }
     }
 
-    /// All addresses that are given without being asked for, in order of the pools' names.
+    /// The addresses of all `autoAssign` pools, ordered by pool name.
     fn addresses(&self) -> Vec<Ipv4Addr> {
         let Some(pools) = &self.pools else { return Vec::new() };
         let mut all = Vec::new();
@@ -68,7 +67,7 @@ impl MetalLb {
                 continue;
             }
             let ranges = spec["addresses"].as_array().cloned().unwrap_or_default();
-            all.extend(ranges.iter().filter_map(|range| range.as_str()).flat_map(expand));
+            all.extend(ranges.iter().filter_map(|range| range.as_str()).flat_map(expand_range));
         }
         all
     }
@@ -81,58 +80,60 @@ impl MetalLb {
         let present = |key: &(Arc<str>, Arc<str>)| {
             services
                 .iter()
-                .any(|one| *one.metadata.namespace() == *key.0 && *one.metadata.name() == *key.1 && is_asking(one))
+                .any(|one| *one.metadata.namespace() == *key.0 && *one.metadata.name() == *key.1 && needs_address(one))
         };
-        self.given.retain(|key, _| present(key));
+        self.assigned.retain(|key, _| present(key));
         for service in &services {
-            if let Some(ip) = address_of(service).filter(|_| is_asking(service)) {
-                self.given.insert(key_of(service), ip);
+            if let Some(ip) = address_of(service).filter(|_| needs_address(service)) {
+                self.assigned.insert(key_of(service), ip);
             }
         }
         let addresses = self.addresses();
         for service in services {
-            self.look_at(&service, &addresses, ctx);
+            self.reconcile_service(&service, &addresses, ctx);
         }
     }
 
-    fn look_at(&mut self, service: &Arc<Service>, addresses: &[Ipv4Addr], ctx: &mut Ctx<'_>) {
+    fn reconcile_service(&mut self, service: &Arc<Service>, addresses: &[Ipv4Addr], ctx: &mut Ctx<'_>) {
         let key = key_of(service);
-        let has = address_of(service);
-        if !is_asking(service) {
-            if has.is_some() && self.refused.remove(&key).is_none() {
-                self.write(service, None, ctx);
+        let current_ip = address_of(service);
+        if !needs_address(service) {
+            if current_ip.is_some() && self.last_failures.remove(&key).is_none() {
+                self.update_status(service, None, ctx);
             }
             return;
         }
-        if has.is_some() || self.given.contains_key(&key) {
+        if current_ip.is_some() || self.assigned.contains_key(&key) {
             return;
         }
-        let wish = wish_of(service);
-        let is_free = |ip: &&Ipv4Addr| !self.given.values().any(|given| given == *ip);
-        let found =
-            addresses.iter().filter(is_free).find(|ip| wish.as_ref().is_none_or(|wish| *wish == ip.to_string()));
+        let requested = requested_ip(service);
+        let is_free = |ip: &&Ipv4Addr| !self.assigned.values().any(|assigned| assigned == *ip);
+        let found = addresses
+            .iter()
+            .filter(is_free)
+            .find(|ip| requested.as_ref().is_none_or(|requested| *requested == ip.to_string()));
         let object = Object::from(Arc::clone(service));
         match found {
             Some(ip) => {
-                self.given.insert(key.clone(), *ip);
-                self.refused.remove(&key);
-                self.write(service, Some(*ip), ctx);
+                self.assigned.insert(key.clone(), *ip);
+                self.last_failures.remove(&key);
+                self.update_status(service, Some(*ip), ctx);
                 self.recorder.event(ctx, &object, EventType::Normal, "IPAllocated", format!("Assigned IP [\"{ip}\"]"));
             }
             None => {
-                let why = match wish {
-                    Some(wish) => format!("[\"{wish}\"] is not allowed in config"),
+                let reason = match requested {
+                    Some(requested) => format!("[\"{requested}\"] is not allowed in config"),
                     None => "no available IPs".to_owned(),
                 };
-                let message = format!("Failed to allocate IP for \"{}/{}\": {why}", key.0, key.1);
-                if self.refused.insert(key, message.clone()).as_ref() != Some(&message) {
+                let message = format!("Failed to allocate IP for \"{}/{}\": {reason}", key.0, key.1);
+                if self.last_failures.insert(key, message.clone()).as_ref() != Some(&message) {
                     self.recorder.event(ctx, &object, EventType::Warning, "AllocationFailed", message);
                 }
             }
         }
     }
 
-    fn write(&self, service: &Arc<Service>, ip: Option<Ipv4Addr>, ctx: &mut Ctx<'_>) {
+    fn update_status(&self, service: &Arc<Service>, ip: Option<Ipv4Addr>, ctx: &mut Ctx<'_>) {
         let mut changed = (**service).clone();
         let balancer = changed.status.get_or_insert_default().load_balancer.get_or_insert_default();
         balancer.ingress = ip.map(|ip| {
@@ -151,25 +152,26 @@ fn key_of(service: &Service) -> (Arc<str>, Arc<str>) {
     (service.metadata.namespace().into(), service.metadata.name().into())
 }
 
-/// Whether a Service wants an address, of whoever has no class of its own.
-fn is_asking(service: &Service) -> bool {
+/// Whether this is a live LoadBalancer Service without a `loadBalancerClass`.
+fn needs_address(service: &Service) -> bool {
     let spec = service.spec.as_ref();
     !service.metadata.is_terminating()
         && spec.is_some_and(|spec| spec.type_.as_deref() == Some("LoadBalancer") && spec.load_balancer_class.is_none())
 }
 
 fn address_of(service: &Service) -> Option<Ipv4Addr> {
-    let points = service.status.as_ref()?.load_balancer.as_ref()?.ingress.as_ref()?;
-    points.iter().find_map(|point| point.ip.as_ref()?.parse().ok())
+    let ingresses = service.status.as_ref()?.load_balancer.as_ref()?.ingress.as_ref()?;
+    ingresses.iter().find_map(|ingress| ingress.ip.as_ref()?.parse().ok())
 }
 
-fn wish_of(service: &Service) -> Option<String> {
-    let annotated = WISHES.iter().find_map(|name| service.metadata.annotation(name)).map(str::to_owned);
+fn requested_ip(service: &Service) -> Option<String> {
+    let annotated =
+        REQUESTED_IP_ANNOTATIONS.iter().find_map(|name| service.metadata.annotation(name)).map(str::to_owned);
     annotated.or_else(|| service.spec.as_ref().and_then(|spec| spec.load_balancer_ip.clone()))
 }
 
 /// `192.168.10.240-192.168.10.250` or `192.168.10.0/24`.
-fn expand(range: &str) -> Vec<Ipv4Addr> {
+fn expand_range(range: &str) -> Vec<Ipv4Addr> {
     let ends = match range.split_once('-') {
         Some((first, last)) => first.trim().parse().ok().zip(last.trim().parse().ok()),
         None => range.split_once('/').and_then(|(base, bits)| {
@@ -194,7 +196,7 @@ impl Component for MetalLb {
         let informers = [&mut self.services, &mut self.definitions].into_iter().chain(&mut self.pools);
         let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
         informer.handle(incoming, ctx);
-        self.find_pools(ctx);
+        self.watch_pools_if_defined(ctx);
         self.reconcile(ctx);
     }
 }

@@ -1,4 +1,4 @@
-//! The network: what kube-proxy and DNS know of Services, endpoints and nodes.
+//! The Services, endpoints and nodes as watched by kube-proxy and the cluster DNS.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -10,42 +10,38 @@ use podlab_model::core::{Node, Service};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Kind, Meta, Resource};
 
-use super::departure::{Departure, Departures};
 use super::endpoint::{Endpoints, SliceIndex};
+use super::proxy::affinity::AffinityTable;
 use super::proxy::conntrack::Conntrack;
-use super::proxy::cost::Size;
-use super::proxy::memory::Memory;
+use super::proxy::cost::RuleSetSize;
 use super::proxy::{Choice, ProxySpec};
+use super::removed_endpoints::{RemovedEndpoint, RemovedEndpoints};
 use super::service_table::{ServiceName, ServiceTable, Version};
 
 /// The domain of the cluster. Source: kubeadm's default `networking.dnsDomain`.
 pub const CLUSTER_DOMAIN: &str = "cluster.local";
 /// The address of `kube-dns`. Source: kubeadm gives DNS the tenth address of the Service network 10.96.0.0/12.
 pub const CLUSTER_DNS: IpAddr = IpAddr::V4(std::net::Ipv4Addr::new(10, 96, 0, 10));
-/// The label by which a node tells its zone.
 const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// What the network knows.
 #[derive(Clone, Debug)]
 pub struct Network {
     services: Informer,
     slices: Informer,
     nodes: Informer,
     table: ServiceTable,
-    departures: Departures,
-    slices_of: SliceIndex,
+    removed_endpoints: RemovedEndpoints,
+    slice_index: SliceIndex,
     node_by_ip: BTreeMap<IpAddr, Arc<str>>,
-    /// Which node has which range of Pod addresses: the first three octets of its /24.
+    /// Nodes by Pod CIDR, keyed by the first three octets of the /24.
     node_by_range: BTreeMap<[u8; 3], Arc<str>>,
     zones: BTreeMap<Arc<str>, Arc<str>>,
-    /// How the kube-proxies are set up.
     proxy: ProxySpec,
-    /// The longest that a kube-proxy takes to notice a change and begin.
+    /// The maximum delay before a kube-proxy starts to sync a change.
     lag: SimDuration,
-    /// Nodes whose kube-proxy does not run, and since when: their rules stay as they were.
+    /// The stop times of kube-proxies that are down; their rules are frozen.
     stopped: BTreeMap<Arc<str>, SimTime>,
-    memory: Memory,
-    /// The connection tables of the nodes.
+    affinity: AffinityTable,
     pub conntrack: Conntrack,
 }
 
@@ -58,8 +54,8 @@ impl Network {
             slices: Informer::new(1, Kind::EndpointSlice),
             nodes: Informer::new(2, Kind::Node),
             table: ServiceTable::default(),
-            departures: Departures::default(),
-            slices_of: SliceIndex::default(),
+            removed_endpoints: RemovedEndpoints::default(),
+            slice_index: SliceIndex::default(),
             node_by_ip: BTreeMap::new(),
             node_by_range: BTreeMap::new(),
             zones: BTreeMap::new(),
@@ -67,47 +63,44 @@ impl Network {
             proxy,
             lag,
             stopped: BTreeMap::new(),
-            memory: Memory::default(),
+            affinity: AffinityTable::default(),
         }
     }
 
-    /// How the kube-proxies are set up.
     #[must_use]
     pub fn proxy(&self) -> &ProxySpec {
         &self.proxy
     }
 
-    pub(super) fn memory(&self) -> &Memory {
-        &self.memory
+    pub(super) fn affinity(&self) -> &AffinityTable {
+        &self.affinity
     }
 
-    /// A connection was led to an endpoint: the node remembers what it needs for the next one.
-    pub fn lead(&mut self, choice: &Choice, client: (Option<IpAddr>, Option<u16>), now: SimTime) {
-        self.memory.note(choice, client, now);
+    /// Updates the node's affinity and round-robin state after an endpoint was chosen.
+    pub fn record_choice(&mut self, choice: &Choice, client: (Option<IpAddr>, Option<u16>), now: SimTime) {
+        self.affinity.record(choice, client, now);
     }
 
-    /// The kube-proxy of a node stops: the rules stay, and nobody renews them.
+    /// Stops a node's kube-proxy. Its rules remain but are no longer updated.
     pub fn stop_proxy(&mut self, node: &Arc<str>, now: SimTime) {
         self.stopped.entry(Arc::clone(node)).or_insert(now);
     }
 
-    /// It runs again, and catches up.
+    /// Restarts a node's kube-proxy, which catches up at once.
     pub fn start_proxy(&mut self, node: &str) {
         self.stopped.remove(node);
     }
 
-    /// Since when the kube-proxy of a node does not run.
+    /// `None` while the node's kube-proxy is running.
     #[must_use]
     pub fn proxy_stopped_at(&self, node: &str) -> Option<SimTime> {
         self.stopped.get(node).copied()
     }
 
-    /// The zone of a node, if it tells one.
     pub(super) fn zone_of(&self, node: &str) -> Option<&str> {
         self.zones.get(node).map(|zone| &**zone)
     }
 
-    /// The table of Services.
     #[must_use]
     pub fn table(&self) -> &ServiceTable {
         &self.table
@@ -116,47 +109,49 @@ impl Network {
     /// The version of a Service that `node` has programmed.
     #[must_use]
     pub fn programmed(&self, name: &ServiceName, node: &str, now: SimTime) -> Option<&Version> {
-        let seen = self.stopped.get(node).map_or(now, |stopped| now.min(*stopped));
-        self.table.programmed(name, node, seen, self.lag)
+        let synced_until = self.stopped.get(node).map_or(now, |stopped| now.min(*stopped));
+        self.table.programmed(name, node, synced_until, self.lag)
     }
 
-    /// Endpoints that ceased to be chosen, of late.
-    pub fn departures(&self) -> impl Iterator<Item = &Departure> {
-        self.departures.iter()
+    /// Recently removed endpoints, oldest first.
+    pub fn removed_endpoints(&self) -> impl Iterator<Item = &RemovedEndpoint> {
+        self.removed_endpoints.iter()
     }
 
-    /// When `node` has ceased to choose an endpoint that is gone; never while its kube-proxy stands still.
+    /// When `node` stops routing to a removed endpoint; `None` if its kube-proxy stopped before that.
     #[must_use]
-    pub fn forgotten_at(&self, node: &str, gone: &Departure) -> Option<SimTime> {
+    pub fn removal_programmed_at(&self, node: &str, removed: &RemovedEndpoint) -> Option<SimTime> {
         let (service, endpoints) = (None, Endpoints::default());
-        let at = Version { at: gone.at, service, endpoints, sync: gone.sync }.in_force(node, self.lag);
+        let at = Version { at: removed.at, service, endpoints, sync: removed.sync }.programmed_at(node, self.lag);
         self.stopped.get(node).is_none_or(|stopped| at <= *stopped).then_some(at)
     }
 
-    /// The node with this address.
     #[must_use]
-    pub fn node_with(&self, ip: IpAddr) -> Option<&Arc<str>> {
+    pub fn node_by_ip(&self, ip: IpAddr) -> Option<&Arc<str>> {
         self.node_by_ip.get(&ip)
     }
 
-    /// The node to which packets for a Pod's address are routed.
     #[must_use]
-    pub fn node_routing(&self, ip: IpAddr) -> Option<&Arc<str>> {
+    pub fn node_by_pod_ip(&self, ip: IpAddr) -> Option<&Arc<str>> {
         self.node_by_range.get(&range_of(ip)?)
     }
 
-    /// Takes in what a watch told.
-    pub fn learn(&mut self, delta: &Delta, now: SimTime) {
+    pub fn apply_delta(&mut self, delta: &Delta, now: SimTime) {
         let object = delta.object();
         if let Some(service) = Service::of(object) {
             let name = super::service_table::name_of(service);
             let service = (!delta.is_removal()).then(|| Arc::clone(service));
-            self.renew(name, Some(service), now);
+            self.push_version(name, Some(service), now);
         } else if let Some(slice) = EndpointSlice::of(object) {
             self.on_slice(slice, delta.is_removal(), now);
         } else if let Some(node) = Node::of(object) {
             self.on_node(delta, node);
         }
+    }
+
+    #[deprecated(note = "renamed to `apply_delta`")]
+    pub fn learn(&mut self, delta: &Delta, now: SimTime) {
+        self.apply_delta(delta, now);
     }
 
     fn on_node(&mut self, delta: &Delta, node: &Node) {
@@ -178,19 +173,19 @@ impl Network {
         }
     }
 
-    fn on_slice(&mut self, slice: &EndpointSlice, is_gone: bool, now: SimTime) {
-        let Some(change) = self.slices_of.note(slice, is_gone) else { return };
-        let sync = self.renew(change.service.clone(), None, now);
+    fn on_slice(&mut self, slice: &EndpointSlice, is_deleted: bool, now: SimTime) {
+        let Some(change) = self.slice_index.update(slice, is_deleted) else { return };
+        let sync = self.push_version(change.service.clone(), None, now);
         if let Some(newest) = self.table.newest(&change.service) {
-            self.departures.note(&change, &newest.endpoints, (now, sync));
+            self.removed_endpoints.record(&change, &newest.endpoints, (now, sync));
         }
     }
 
-    /// Adds a version of a Service; `service` is `None` when only its endpoints changed. Returns how long a node needs for it.
-    fn renew(&mut self, name: ServiceName, service: Option<Option<Arc<Service>>>, now: SimTime) -> SimDuration {
+    /// Adds a version of a Service; `service` is `None` when only its endpoints changed. Returns the rule sync time.
+    fn push_version(&mut self, name: ServiceName, service: Option<Option<Arc<Service>>>, now: SimTime) -> SimDuration {
         let service = service.unwrap_or_else(|| self.table.newest(&name).and_then(|newest| newest.service.clone()));
-        let endpoints = self.slices_of.endpoints(&name);
-        let size = Size::of(service.as_deref(), &endpoints);
+        let endpoints = self.slice_index.endpoints(&name);
+        let size = RuleSetSize::for_service(service.as_deref(), &endpoints);
         let sync = self.proxy.mode.sync_time(self.table.size(), size);
         let oldest = self.stopped.values().min().copied();
         self.table.push(name, Version { at: now, service, endpoints, sync }, self.lag, oldest);
@@ -227,7 +222,7 @@ impl Component for Network {
         let informers = [&mut self.services, &mut self.slices, &mut self.nodes];
         let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
         for delta in informer.handle(incoming, ctx) {
-            self.learn(&delta, ctx.now);
+            self.apply_delta(&delta, ctx.now);
         }
     }
 }

@@ -1,7 +1,7 @@
-//! What the agents of a network plugin know of NetworkPolicies, and of the Pods and Namespaces that these speak of.
+//! The NetworkPolicy agent's cache of policies, Pods and Namespaces.
 //!
-//! Told once for all nodes, as [`Network`](super::Network) is. An agent exists only where the plugin enforces policies; elsewhere
-//! policies are stored, and nobody looks at them.
+//! One cache serves all nodes, like [`Network`](super::Network). The agent exists only if the plugin enforces policies;
+//! otherwise they are stored but ignored.
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
@@ -13,14 +13,11 @@ use podlab_model::networking::NetworkPolicy;
 use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
-/// A Pod with an address of its own.
+/// A Pod on the Pod network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Peer {
-    /// Its namespace.
     pub namespace: Arc<str>,
-    /// Its name.
     pub name: Arc<str>,
-    /// What it is labelled with.
     pub labels: Labels,
     uid: Arc<str>,
     /// Name, protocol and number of the ports of its containers.
@@ -28,7 +25,7 @@ pub struct Peer {
 }
 
 impl Peer {
-    fn of(pod: &Pod) -> Self {
+    fn from_pod(pod: &Pod) -> Self {
         let containers = pod.spec.containers.iter().chain(pod.spec.init_containers.iter().flatten());
         let ports = containers.flat_map(|container| container.ports.iter().flatten());
         let ports = ports.filter_map(|port| {
@@ -44,7 +41,7 @@ impl Peer {
         }
     }
 
-    /// One of the Pods that answer for the cluster's DNS. Source: kubeadm's CoreDNS Deployment.
+    /// A stand-in for a cluster DNS Pod. Source: kubeadm's CoreDNS Deployment.
     #[must_use]
     pub(super) fn dns() -> Self {
         let labels = [("k8s-app".to_owned(), "kube-dns".to_owned())];
@@ -61,13 +58,12 @@ impl Peer {
     /// Whether a port of this name and protocol has this number.
     #[must_use]
     pub fn has_port(&self, name: &str, protocol: &str, number: u16) -> bool {
-        self.ports
-            .iter()
-            .any(|(known, over, known_number)| known == name && over == protocol && *known_number == number)
+        self.ports.iter().any(|(known, known_protocol, known_number)| {
+            known == name && known_protocol == protocol && *known_number == number
+        })
     }
 }
 
-/// What the agents know.
 #[derive(Clone, Debug)]
 pub struct Policies {
     policies: Informer,
@@ -92,19 +88,18 @@ impl Default for Policies {
 }
 
 impl Policies {
-    /// The Pod with this address; none for those that share the network of their node.
+    /// The Pod with this address; `None` for host-network Pods.
     #[must_use]
     pub fn peer(&self, ip: IpAddr) -> Option<&Peer> {
         self.peers.get(&ip).map(|peer| &**peer)
     }
 
     /// The policies of a namespace, by name.
-    pub(super) fn of_namespace(&self, namespace: &str) -> impl Iterator<Item = &Arc<NetworkPolicy>> {
+    pub(super) fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &Arc<NetworkPolicy>> {
         self.by_namespace.get(namespace).into_iter().flat_map(BTreeMap::values)
     }
 
-    /// The labels of a namespace.
-    pub(super) fn labels_of(&self, namespace: &str) -> Labels {
+    pub(super) fn namespace_labels(&self, namespace: &str) -> Labels {
         self.labels.get(namespace).cloned().unwrap_or_default()
     }
 
@@ -125,33 +120,33 @@ impl Policies {
                 self.labels.insert(name, namespace.metadata.label_map().clone());
             }
         } else if let Some(pod) = Pod::of(object) {
-            if let Some(ip) = delta.old.as_ref().and_then(Pod::of).and_then(|old| own_address(old)) {
-                self.forget(ip, pod.metadata.uid());
+            if let Some(ip) = delta.old.as_ref().and_then(Pod::of).and_then(|old| pod_network_ip(old)) {
+                self.remove_peer(ip, pod.metadata.uid());
             }
-            match own_address(pod) {
-                Some(ip) if delta.is_removal() => self.forget(ip, pod.metadata.uid()),
+            match pod_network_ip(pod) {
+                Some(ip) if delta.is_removal() => self.remove_peer(ip, pod.metadata.uid()),
                 Some(ip) => {
-                    self.peers.insert(ip, Arc::new(Peer::of(pod)));
+                    self.peers.insert(ip, Arc::new(Peer::from_pod(pod)));
                 }
                 None => {}
             }
         }
     }
 
-    /// An address may have a new owner already.
-    fn forget(&mut self, ip: IpAddr, uid: &str) {
+    /// Checks the UID, because the address may already belong to another Pod.
+    fn remove_peer(&mut self, ip: IpAddr, uid: &str) {
         if self.peers.get(&ip).is_some_and(|peer| *peer.uid == *uid) {
             self.peers.remove(&ip);
         }
     }
 }
 
-/// The address of a Pod that has one of its own and still runs.
-fn own_address(pod: &Pod) -> Option<IpAddr> {
-    let is_over = matches!(pod.status.phase.as_deref(), Some("Succeeded" | "Failed"));
-    let shares = pod.spec.host_network == Some(true);
+/// The IP of a Pod that is neither terminal nor on the host network.
+fn pod_network_ip(pod: &Pod) -> Option<IpAddr> {
+    let is_terminal = matches!(pod.status.phase.as_deref(), Some("Succeeded" | "Failed"));
+    let uses_host_network = pod.spec.host_network == Some(true);
     let ip: Option<IpAddr> = pod.status.pod_ip.as_deref().and_then(|ip| ip.parse().ok());
-    ip.filter(|ip| !is_over && !shares && *ip != IpAddr::V4(Ipv4Addr::UNSPECIFIED))
+    ip.filter(|ip| !is_terminal && !uses_host_network && *ip != IpAddr::V4(Ipv4Addr::UNSPECIFIED))
 }
 
 impl Component for Policies {

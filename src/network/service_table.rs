@@ -9,65 +9,61 @@ use podlab_model::Meta;
 use podlab_model::core::Service;
 
 use super::endpoint::Endpoints;
-use super::proxy::cost::Size;
+use super::proxy::cost::RuleSetSize;
 
 /// Namespace and name of a Service.
 pub type ServiceName = (Arc<str>, Arc<str>);
 
-/// All Services.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceTable {
     entries: BTreeMap<ServiceName, VecDeque<Version>>,
     by_ip: BTreeMap<IpAddr, ServiceName>,
     by_node_port: BTreeMap<u16, ServiceName>,
-    size: Size,
+    size: RuleSetSize,
 }
 
-/// A Service and its endpoints as they were from an instant on.
+/// A Service and its endpoints from time `at` onward.
 #[derive(Clone, Debug)]
 pub struct Version {
-    /// From when.
     pub at: SimTime,
-    /// The Service; `None` when there is none (any more).
+    /// `None` if the Service does not exist.
     pub service: Option<Arc<Service>>,
-    /// Its endpoints.
     pub endpoints: Endpoints,
-    /// How long a node needs to put it into force, beside the delay that it has anyway.
+    /// The rule sync time, on top of the node's own lag.
     pub sync: SimDuration,
 }
 
 impl Version {
-    /// When a node has put it into force. A change that comes while the one before it is being written waits for the next round.
+    /// When `node` has programmed this version. A change that arrives during a sync waits for the next one.
     #[must_use]
-    pub fn in_force(&self, node: &str, lag: SimDuration) -> SimTime {
-        self.at + lag_of(node, self.at, lag.max(self.sync)) + self.sync
+    pub fn programmed_at(&self, node: &str, lag: SimDuration) -> SimTime {
+        self.at + node_lag(node, self.at, lag.max(self.sync)) + self.sync
     }
 
-    /// When every node has.
-    fn in_force_everywhere(&self, lag: SimDuration) -> SimTime {
+    fn programmed_everywhere_at(&self, lag: SimDuration) -> SimTime {
         self.at + lag.max(self.sync) + self.sync
     }
 }
 
 impl ServiceTable {
-    /// Adds a version; those that no node can be using any more are dropped. A node whose proxy stands still uses what it had at
-    /// that instant: `oldest` is the first of them.
+    /// Adds a version and drops those that no node can still be using. `oldest` is the earliest stop time of any stopped
+    /// kube-proxy, whose version must be retained.
     pub fn push(&mut self, name: ServiceName, version: Version, lag: SimDuration, oldest: Option<SimTime>) {
         let versions = self.entries.entry(name.clone()).or_default();
         let before = versions.back().cloned();
         let needed_from = oldest.map_or(version.at, |oldest| oldest.min(version.at));
-        while versions.get(1).is_some_and(|second| second.in_force_everywhere(lag) <= needed_from) {
+        while versions.get(1).is_some_and(|second| second.programmed_everywhere_at(lag) <= needed_from) {
             versions.pop_front();
         }
         let after = version.service.clone();
-        self.size += Size::of(after.as_deref(), &version.endpoints);
-        let is_gone = version.service.is_none() && version.endpoints.is_empty();
+        self.size += RuleSetSize::for_service(after.as_deref(), &version.endpoints);
+        let is_deleted = version.service.is_none() && version.endpoints.is_empty();
         versions.push_back(version);
         if let Some(before) = &before {
-            self.size -= Size::of(before.service.as_deref(), &before.endpoints);
+            self.size -= RuleSetSize::for_service(before.service.as_deref(), &before.endpoints);
         }
-        // What is known of a Service that is gone, and of which no older version is needed, is that it is gone.
-        if is_gone && versions.len() == 1 {
+        // A deleted Service needs no entry once no older version is in use.
+        if is_deleted && versions.len() == 1 {
             self.entries.remove(&name);
         }
         let before = before.and_then(|before| before.service);
@@ -77,13 +73,12 @@ impl ServiceTable {
         }
     }
 
-    /// How much the newest versions are to program.
+    /// The total rule set size of the newest versions.
     #[must_use]
-    pub fn size(&self) -> Size {
+    pub fn size(&self) -> RuleSetSize {
         self.size
     }
 
-    /// The newest version of a Service.
     #[must_use]
     pub fn newest(&self, name: &ServiceName) -> Option<&Version> {
         self.entries.get(name)?.back()
@@ -93,7 +88,7 @@ impl ServiceTable {
     #[must_use]
     pub fn programmed(&self, name: &ServiceName, node: &str, now: SimTime, lag: SimDuration) -> Option<&Version> {
         let versions = self.entries.get(name)?;
-        versions.iter().rev().find(|version| version.in_force(node, lag) <= now)
+        versions.iter().rev().find(|version| version.programmed_at(node, lag) <= now)
     }
 
     /// The Service with this cluster or external address.
@@ -129,8 +124,8 @@ impl ServiceTable {
     }
 }
 
-/// When a node has programmed a change, after it was made: different for each node and change, the same in every run.
-fn lag_of(node: &str, at: SimTime, lag: SimDuration) -> SimDuration {
+/// A deterministic delay of up to `lag` that varies by node and change.
+fn node_lag(node: &str, at: SimTime, lag: SimDuration) -> SimDuration {
     let mut hash = at.as_micros() ^ 0x9e37_79b9_7f4a_7c15;
     for byte in node.bytes() {
         hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
@@ -139,7 +134,6 @@ fn lag_of(node: &str, at: SimTime, lag: SimDuration) -> SimDuration {
     SimDuration::from_micros(hash % (lag.as_micros() + 1))
 }
 
-/// The name of a Service object.
 #[must_use]
 pub fn name_of(service: &Service) -> ServiceName {
     (service.metadata.namespace().into(), service.metadata.name().into())

@@ -1,8 +1,9 @@
-//! The verdict of NetworkPolicies on one connection. Source: <https://kubernetes.io/docs/concepts/services-networking/network-policies/>.
+//! NetworkPolicy evaluation for one connection. Source:
+//! <https://kubernetes.io/docs/concepts/services-networking/network-policies/>.
 //!
-//! A Pod is isolated in a direction as soon as one policy that selects it has that direction among its `policyTypes`; then only
-//! what a rule of such a policy names comes through. A connection needs both ends: the egress of whoever opens it, and the
-//! ingress of whom it is for. Replies belong to the connection.
+//! A Pod is isolated in a direction once a policy that selects it lists that direction in `policyTypes`; then only traffic that
+//! matches a rule of such a policy passes. A connection must pass both the source's egress and the destination's ingress.
+//! Replies are always allowed.
 
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
@@ -17,12 +18,9 @@ use podlab_model::selector::{Labels, Selector};
 
 use super::policies::{Peer, Policies};
 
-/// Which end of a connection a policy speaks of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
-    /// What may come in.
     Ingress,
-    /// What may go out.
     Egress,
 }
 
@@ -37,31 +35,29 @@ impl Direction {
     }
 }
 
-/// A connection as the agents of the plugin see it: after kube-proxy has chosen, with the address that the sender has there.
+/// A connection as the policy agent sees it, after kube-proxy has chosen an endpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flow {
-    /// Who opens it, as its own node sees it.
+    /// The original source address.
     pub from: IpAddr,
-    /// Who opens it, as the node of the other end sees it: another address when a node has put its own in.
-    pub seen_as: IpAddr,
-    /// Whom it is for.
+    /// The source address at the destination node; differs from `from` after masquerading.
+    pub snat_source: IpAddr,
     pub to: SocketAddr,
     /// `TCP`, `UDP`, `SCTP`.
     pub protocol: &'static str,
-    /// Whether it comes from the very node on which the other end is: a kubelet must reach its own Pods.
+    /// Whether the source is the destination's own node. Always allowed, so that a kubelet can reach its Pods.
     pub is_from_own_node: bool,
 }
 
 /// Why a connection is dropped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Denial {
-    /// Which end forbids it.
     pub direction: Direction,
     /// Namespace and name of the isolated Pod.
     pub pod: String,
     /// Namespace and name of the policies that isolate it.
     pub policies: Vec<String>,
-    /// The other end, and the port that no rule names.
+    /// The peer and port that no rule allows.
     pub missing: String,
 }
 
@@ -74,22 +70,22 @@ impl fmt::Display for Denial {
 }
 
 impl Policies {
-    /// Whether a connection may be. Nothing is said of Pods that share the network of their node.
+    /// Checks whether a connection is allowed. Policies do not apply to host-network Pods.
     ///
     /// # Errors
-    /// The end that forbids it.
+    /// The denial, with egress checked first.
     pub fn verdict(&self, flow: &Flow) -> Result<(), Box<Denial>> {
-        // Nobody can be kept from talking to itself.
+        // A Pod can always reach itself.
         if flow.from == flow.to.ip() {
             return Ok(());
         }
         let (sender, receiver) = (self.peer(flow.from), self.peer(flow.to.ip()));
         if let Some(sender) = sender {
-            self.one_end(Direction::Egress, sender, flow, flow.to.ip(), receiver)?;
+            self.check_direction(Direction::Egress, sender, flow, flow.to.ip(), receiver)?;
         }
         match receiver {
             Some(receiver) if !flow.is_from_own_node => {
-                self.one_end(Direction::Ingress, receiver, flow, flow.seen_as, self.peer(flow.seen_as))
+                self.check_direction(Direction::Ingress, receiver, flow, flow.snat_source, self.peer(flow.snat_source))
             }
             _ => Ok(()),
         }
@@ -101,52 +97,59 @@ impl Policies {
     /// The policies that forbid it.
     pub fn verdict_on_dns(&self, from: IpAddr, service: IpAddr, protocol: &'static str) -> Result<(), Box<Denial>> {
         let Some(sender) = self.peer(from) else { return Ok(()) };
-        let flow = Flow { from, seen_as: from, to: SocketAddr::new(service, 53), protocol, is_from_own_node: false };
-        self.one_end(Direction::Egress, sender, &flow, service, Some(&Peer::dns()))
+        let flow =
+            Flow { from, snat_source: from, to: SocketAddr::new(service, 53), protocol, is_from_own_node: false };
+        self.check_direction(Direction::Egress, sender, &flow, service, Some(&Peer::dns()))
     }
 
-    fn one_end(
+    fn check_direction(
         &self,
         direction: Direction,
-        own: &Peer,
+        subject: &Peer,
         flow: &Flow,
         other_ip: IpAddr,
         other: Option<&Peer>,
     ) -> Result<(), Box<Denial>> {
-        let isolating: Vec<&Arc<NetworkPolicy>> =
-            self.of_namespace(&own.namespace).filter(|policy| isolates(policy, direction, &own.labels)).collect();
-        // Ports are always those of whom the connection is for.
-        let receiver = if direction == Direction::Ingress { Some(own) } else { other };
+        let isolating: Vec<&Arc<NetworkPolicy>> = self
+            .in_namespace(&subject.namespace)
+            .filter(|policy| isolates(policy, direction, &subject.labels))
+            .collect();
+        // A rule's ports always refer to the destination.
+        let receiver = if direction == Direction::Ingress { Some(subject) } else { other };
         let allowed = isolating.iter().any(|policy| {
             rules(policy, direction).any(|(ports, peers)| {
-                names_port(ports, flow, receiver)
-                    && (peers.is_empty() || peers.iter().any(|peer| self.names(peer, &own.namespace, other_ip, other)))
+                ports_match(ports, flow, receiver)
+                    && (peers.is_empty()
+                        || peers.iter().any(|peer| self.peer_matches(peer, &subject.namespace, other_ip, other)))
             })
         });
         if isolating.is_empty() || allowed {
             return Ok(());
         }
-        let who = other
+        let peer_text = other
             .map_or_else(|| other_ip.to_string(), |peer| format!("pod/{}/{} ({other_ip})", peer.namespace, peer.name));
-        let word = if direction == Direction::Ingress { "from" } else { "to" };
+        let preposition = if direction == Direction::Ingress { "from" } else { "to" };
         Err(Box::new(Denial {
             direction,
-            pod: format!("{}/{}", own.namespace, own.name),
-            policies: isolating.iter().map(|policy| format!("{}/{}", own.namespace, policy.metadata.name())).collect(),
-            missing: format!("{} {} {word} {who}", flow.protocol, flow.to.port()),
+            pod: format!("{}/{}", subject.namespace, subject.name),
+            policies: isolating
+                .iter()
+                .map(|policy| format!("{}/{}", subject.namespace, policy.metadata.name()))
+                .collect(),
+            missing: format!("{} {} {preposition} {peer_text}", flow.protocol, flow.to.port()),
         }))
     }
 
-    fn names(&self, peer: &NetworkPolicyPeer, own_namespace: &str, ip: IpAddr, pod: Option<&Peer>) -> bool {
+    fn peer_matches(&self, peer: &NetworkPolicyPeer, own_namespace: &str, ip: IpAddr, pod: Option<&Peer>) -> bool {
         if let Some(block) = &peer.ip_block {
-            return holds(block, ip);
+            return block_contains(block, ip);
         }
         let Some(pod) = pod else { return false };
         let selects = |selector, labels: &Labels| {
             Selector::from_typed(Some(selector)).is_ok_and(|selector| selector.matches(labels))
         };
         let in_namespace = match &peer.namespace_selector {
-            Some(selector) => selects(selector, &self.labels_of(&pod.namespace)),
+            Some(selector) => selects(selector, &self.namespace_labels(&pod.namespace)),
             None => *pod.namespace == *own_namespace,
         };
         in_namespace && peer.pod_selector.as_ref().is_none_or(|selector| selects(selector, &pod.labels))
@@ -175,9 +178,9 @@ fn rules(policy: &NetworkPolicy, direction: Direction) -> impl Iterator<Item = R
         .chain(outgoing.map(|rule| (rule.ports.as_deref().unwrap_or_default(), rule.to.as_deref().unwrap_or_default())))
 }
 
-fn names_port(ports: &[NetworkPolicyPort], flow: &Flow, receiver: Option<&Peer>) -> bool {
+fn ports_match(ports: &[NetworkPolicyPort], flow: &Flow, receiver: Option<&Peer>) -> bool {
     let number = i32::from(flow.to.port());
-    let names = |port: &NetworkPolicyPort| {
+    let is_match = |port: &NetworkPolicyPort| {
         if port.protocol.as_deref().unwrap_or("TCP") != flow.protocol {
             return false;
         }
@@ -189,10 +192,10 @@ fn names_port(ports: &[NetworkPolicyPort], flow: &Flow, receiver: Option<&Peer>)
             }
         }
     };
-    ports.is_empty() || ports.iter().any(names)
+    ports.is_empty() || ports.iter().any(is_match)
 }
 
-fn holds(block: &IPBlock, ip: IpAddr) -> bool {
+fn block_contains(block: &IPBlock, ip: IpAddr) -> bool {
     in_range(&block.cidr, ip) && !block.except.iter().flatten().any(|except| in_range(except, ip))
 }
 

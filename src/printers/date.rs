@@ -1,4 +1,4 @@
-//! Instants in describe texts and spans in the columns of tables.
+//! Formats timestamps for `describe` and ages for table columns.
 
 use podlab_engine::SimTime;
 use podlab_model::age::{UNKNOWN, human_age};
@@ -15,7 +15,7 @@ pub fn rfc1123(at: Option<&Time>) -> String {
     }
 }
 
-/// [`rfc1123`] of a finer instant.
+/// [`rfc1123`] for a `MicroTime`.
 #[must_use]
 pub fn rfc1123_micro(at: &MicroTime) -> String {
     at.0.strftime("%a, %d %b %Y %H:%M:%S +0000").to_string()
@@ -27,14 +27,14 @@ pub fn since(at: Option<&Time>, now: SimTime) -> String {
     at.map_or_else(|| UNKNOWN.into(), |at| human_since(at.0, now))
 }
 
-/// [`since`] of a finer instant.
+/// [`since`] for a `MicroTime`.
 #[must_use]
 pub fn since_micro(at: Option<&MicroTime>, now: SimTime) -> String {
     at.map_or_else(|| UNKNOWN.into(), |at| human_since(at.0, now))
 }
 
 fn human_since(at: jiff::Timestamp, now: SimTime) -> String {
-    // Instants before the birth of the cluster exist in manifests that people bring along.
+    // Users' manifests may have timestamps from before the start of the simulation.
     if at >= timestamp(SimTime::ZERO) {
         return human_age(now, sim_time(at));
     }

@@ -1,4 +1,4 @@
-//! Objects to rows, text and manifests, shared by the app, kubectl and the wire.
+//! Formats objects as table rows, `describe` output and manifests, for the app, kubectl and the HTTP API.
 //!
 //! A [`table`] row and a [`mod@describe`] text are what `kubectl get` and `kubectl describe` print of an object; a
 //! [`manifest`] is its `-o yaml` and `-o json`. All of them are functions of objects and the present instant.
@@ -12,6 +12,6 @@ pub mod pod_status;
 pub mod table;
 pub mod tabwriter;
 
-pub use describe::{Need, Related, describe};
+pub use describe::{Related, RelatedQuery, describe};
 pub use pod_status::PodSummary;
 pub use table::{Column, cells, columns};

@@ -1,4 +1,4 @@
-//! Objects as `-o yaml` and `-o json`: the fields that Go always writes are there, those it leaves out are not.
+//! Objects as `-o yaml` and `-o json` print them, with Go's handling of empty fields.
 //!
 //! The wire types drop what is absent; Go's structs write an empty one (`resources: {}`), a null time, an empty text.
 //! Which ones they are is read from the `json:` tags of `k8s.io/api` v0.36.
@@ -10,7 +10,7 @@ use podlab_model::{Kind, Object};
 /// An object as the API server writes it, without managed fields (`--show-managed-fields=false`).
 #[must_use]
 pub fn value(object: &Object) -> Value {
-    let mut value = whole(object);
+    let mut value = with_managed_fields(object);
     if let Some(meta) = value.get_mut("metadata").and_then(Value::as_object_mut) {
         meta.remove("managedFields");
     }
@@ -19,7 +19,7 @@ pub fn value(object: &Object) -> Value {
 
 /// An object as the API server writes it, with the managed fields that it carries.
 #[must_use]
-pub fn whole(object: &Object) -> Value {
+pub fn with_managed_fields(object: &Object) -> Value {
     let mut value = object.to_value();
     complete(object.kind(), &mut value);
     value
@@ -31,119 +31,121 @@ pub fn list(items: Vec<Value>) -> Value {
     json!({"apiVersion": "v1", "kind": "List", "metadata": {"resourceVersion": ""}, "items": items})
 }
 
-/// Adds what Go always writes for `kind`, and takes away what it leaves out.
+/// Adds the empty fields that Go always serializes for `kind`, and removes the zeros that it omits.
 pub fn complete(kind: Kind, value: &mut Value) {
-    always(value, "metadata", json!({}));
+    ensure_field(value, "metadata", json!({}));
     match kind {
         Kind::Pod => {
-            always(value, "status", json!({}));
-            pod_spec(&mut value["spec"]);
-            pod_status(&mut value["status"]);
+            ensure_field(value, "status", json!({}));
+            complete_pod_spec(&mut value["spec"]);
+            complete_pod_status(&mut value["status"]);
         }
         Kind::Deployment => {
-            always(value, "status", json!({}));
-            always(&mut value["spec"], "strategy", json!({}));
-            template(value);
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["spec"], "strategy", json!({}));
+            complete_template(value);
             let counts = ["replicas", "updatedReplicas", "readyReplicas", "availableReplicas", "unavailableReplicas"];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::ReplicaSet => {
-            always(value, "status", json!({}));
-            always(&mut value["status"], "replicas", json!(0));
-            template(value);
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["status"], "replicas", json!(0));
+            complete_template(value);
             omit_zeros(&mut value["status"], &["fullyLabeledReplicas", "readyReplicas", "availableReplicas"]);
         }
         Kind::Service => {
-            always(value, "spec", json!({}));
-            always(value, "status", json!({}));
-            always(&mut value["status"], "loadBalancer", json!({}));
+            ensure_field(value, "spec", json!({}));
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["status"], "loadBalancer", json!({}));
         }
         Kind::Namespace | Kind::ResourceQuota | Kind::PersistentVolume | Kind::Node => {
-            always(value, "spec", json!({}));
-            always(value, "status", json!({}));
+            ensure_field(value, "spec", json!({}));
+            ensure_field(value, "status", json!({}));
         }
         Kind::PersistentVolumeClaim => {
-            always(value, "spec", json!({}));
-            always(value, "status", json!({}));
-            always(&mut value["spec"], "resources", json!({}));
+            ensure_field(value, "spec", json!({}));
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["spec"], "resources", json!({}));
         }
         Kind::Event => {
             for time in ["eventTime", "firstTimestamp", "lastTimestamp"] {
-                always(value, time, Value::Null);
+                ensure_field(value, time, Value::Null);
             }
-            always(value, "source", json!({}));
-            always(value, "reportingComponent", json!(""));
-            always(value, "reportingInstance", json!(""));
+            ensure_field(value, "source", json!({}));
+            ensure_field(value, "reportingComponent", json!(""));
+            ensure_field(value, "reportingInstance", json!(""));
         }
         Kind::EndpointSlice => {
-            always(value, "endpoints", Value::Null);
-            always(value, "ports", Value::Null);
-            each(&mut value["endpoints"], |endpoint| always(endpoint, "conditions", json!({})));
+            ensure_field(value, "endpoints", Value::Null);
+            ensure_field(value, "ports", Value::Null);
+            for_each_item(&mut value["endpoints"], |endpoint| ensure_field(endpoint, "conditions", json!({})));
         }
-        Kind::Lease => always(value, "spec", json!({})),
-        other => of_stored(other, value),
+        Kind::Lease => ensure_field(value, "spec", json!({})),
+        other => complete_other_kinds(other, value),
     }
 }
 
-/// [`complete`] for the kinds that are not simulated.
-fn of_stored(kind: Kind, value: &mut Value) {
+fn complete_other_kinds(kind: Kind, value: &mut Value) {
     match kind {
         Kind::StatefulSet => {
-            always(&mut value["spec"], "updateStrategy", json!({}));
-            template(value);
-            counts(value, &["availableReplicas", "replicas"]);
+            ensure_field(&mut value["spec"], "updateStrategy", json!({}));
+            complete_template(value);
+            ensure_status_counts(value, &["availableReplicas", "replicas"]);
             let counts = ["currentReplicas", "readyReplicas", "updatedReplicas", "observedGeneration"];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::DaemonSet => {
-            always(&mut value["spec"], "updateStrategy", json!({}));
-            template(value);
-            counts(value, &["currentNumberScheduled", "desiredNumberScheduled", "numberMisscheduled", "numberReady"]);
+            ensure_field(&mut value["spec"], "updateStrategy", json!({}));
+            complete_template(value);
+            ensure_status_counts(
+                value,
+                &["currentNumberScheduled", "desiredNumberScheduled", "numberMisscheduled", "numberReady"],
+            );
             let counts = ["numberAvailable", "numberUnavailable", "updatedNumberScheduled", "observedGeneration"];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::ReplicationController => {
-            template(value);
-            counts(value, &["replicas"]);
+            complete_template(value);
+            ensure_status_counts(value, &["replicas"]);
             let counts = ["fullyLabeledReplicas", "readyReplicas", "availableReplicas", "observedGeneration"];
             omit_zeros(&mut value["status"], &counts);
         }
         Kind::Job => {
-            template(value);
-            always(value, "status", json!({}));
+            complete_template(value);
+            ensure_field(value, "status", json!({}));
             omit_zeros(&mut value["status"], &["active", "succeeded", "failed"]);
         }
         Kind::CronJob => {
-            always(value, "spec", json!({}));
-            always(&mut value["spec"], "jobTemplate", json!({}));
+            ensure_field(value, "spec", json!({}));
+            ensure_field(&mut value["spec"], "jobTemplate", json!({}));
             let job = &mut value["spec"]["jobTemplate"];
-            always(job, "metadata", json!({}));
-            always(job, "spec", json!({}));
-            template(job);
-            always(value, "status", json!({}));
+            ensure_field(job, "metadata", json!({}));
+            ensure_field(job, "spec", json!({}));
+            complete_template(job);
+            ensure_field(value, "status", json!({}));
         }
         Kind::HorizontalPodAutoscaler => {
-            always(value, "status", json!({}));
-            always(&mut value["status"], "currentMetrics", Value::Null);
-            always(&mut value["status"], "desiredReplicas", json!(0));
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["status"], "currentMetrics", Value::Null);
+            ensure_field(&mut value["status"], "desiredReplicas", json!(0));
             omit_zeros(&mut value["status"], &["currentReplicas"]);
         }
         Kind::PodDisruptionBudget => {
-            always(value, "spec", json!({}));
-            counts(value, &["currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"]);
+            ensure_field(value, "spec", json!({}));
+            ensure_status_counts(value, &["currentHealthy", "desiredHealthy", "disruptionsAllowed", "expectedPods"]);
             omit_zeros(&mut value["status"], &["observedGeneration"]);
         }
         Kind::Ingress => {
-            always(value, "status", json!({}));
-            always(&mut value["status"], "loadBalancer", json!({}));
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["status"], "loadBalancer", json!({}));
         }
-        Kind::NetworkPolicy => always(&mut value["spec"], "podSelector", json!({})),
-        Kind::Role | Kind::ClusterRole => always(value, "rules", Value::Null),
+        Kind::NetworkPolicy => ensure_field(&mut value["spec"], "podSelector", json!({})),
+        Kind::Role | Kind::ClusterRole => ensure_field(value, "rules", Value::Null),
         Kind::VolumeAttachment => {
-            always(value, "status", json!({}));
-            always(&mut value["status"], "attached", json!(false));
+            ensure_field(value, "status", json!({}));
+            ensure_field(&mut value["status"], "attached", json!(false));
         }
-        Kind::PodTemplate => always(value, "template", json!({})),
+        Kind::PodTemplate => ensure_field(value, "template", json!({})),
         Kind::CertificateSigningRequest
         | Kind::FlowSchema
         | Kind::PriorityLevelConfiguration
@@ -151,54 +153,54 @@ fn of_stored(kind: Kind, value: &mut Value) {
         | Kind::ServiceCIDR
         | Kind::ValidatingAdmissionPolicy
         | Kind::APIService => {
-            always(value, "spec", json!({}));
-            always(value, "status", json!({}));
+            ensure_field(value, "spec", json!({}));
+            ensure_field(value, "status", json!({}));
         }
         _ => {}
     }
 }
 
 /// Numbers of the status that are written even when they are zero.
-fn counts(value: &mut Value, names: &[&str]) {
-    always(value, "status", json!({}));
-    names.iter().for_each(|name| always(&mut value["status"], name, json!(0)));
+fn ensure_status_counts(value: &mut Value, names: &[&str]) {
+    ensure_field(value, "status", json!({}));
+    names.iter().for_each(|name| ensure_field(&mut value["status"], name, json!(0)));
 }
 
-fn template(value: &mut Value) {
+fn complete_template(value: &mut Value) {
     let spec = &mut value["spec"];
-    always(spec, "template", json!({}));
-    always(&mut spec["template"], "metadata", json!({}));
-    always(&mut spec["template"], "spec", json!({"containers": null}));
-    pod_spec(&mut spec["template"]["spec"]);
+    ensure_field(spec, "template", json!({}));
+    ensure_field(&mut spec["template"], "metadata", json!({}));
+    ensure_field(&mut spec["template"], "spec", json!({"containers": null}));
+    complete_pod_spec(&mut spec["template"]["spec"]);
 }
 
-fn pod_spec(spec: &mut Value) {
-    always(spec, "containers", Value::Null);
+fn complete_pod_spec(spec: &mut Value) {
+    ensure_field(spec, "containers", Value::Null);
     for list in ["containers", "initContainers", "ephemeralContainers"] {
         if spec.get(list).is_some() {
-            each(&mut spec[list], |container| always(container, "resources", json!({})));
+            for_each_item(&mut spec[list], |container| ensure_field(container, "resources", json!({})));
         }
     }
 }
 
-fn pod_status(status: &mut Value) {
+fn complete_pod_status(status: &mut Value) {
     if status.get("conditions").is_some() {
-        each(&mut status["conditions"], |condition| {
-            always(condition, "lastProbeTime", Value::Null);
-            always(condition, "lastTransitionTime", Value::Null);
+        for_each_item(&mut status["conditions"], |condition| {
+            ensure_field(condition, "lastProbeTime", Value::Null);
+            ensure_field(condition, "lastTransitionTime", Value::Null);
         });
     }
     for list in ["containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses"] {
         if status.get(list).is_some() {
-            each(&mut status[list], |container| {
-                always(container, "state", json!({}));
-                always(container, "lastState", json!({}));
+            for_each_item(&mut status[list], |container| {
+                ensure_field(container, "state", json!({}));
+                ensure_field(container, "lastState", json!({}));
             });
         }
     }
 }
 
-fn always(value: &mut Value, field: &str, empty: Value) {
+fn ensure_field(value: &mut Value, field: &str, empty: Value) {
     if value.is_null() {
         *value = Value::Object(Map::new());
     }
@@ -207,13 +209,13 @@ fn always(value: &mut Value, field: &str, empty: Value) {
     }
 }
 
-fn each(list: &mut Value, change: impl Fn(&mut Value)) {
+fn for_each_item(list: &mut Value, change: impl Fn(&mut Value)) {
     list.as_array_mut().into_iter().flatten().for_each(change);
 }
 
 fn omit_zeros(value: &mut Value, fields: &[&str]) {
-    if let Some(held) = value.as_object_mut() {
-        held.retain(|name, value| !fields.contains(&name.as_str()) || value.as_i64() != Some(0));
+    if let Some(object) = value.as_object_mut() {
+        object.retain(|name, value| !fields.contains(&name.as_str()) || value.as_i64() != Some(0));
     }
 }
 

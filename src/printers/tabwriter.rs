@@ -3,20 +3,19 @@
 //! A cell ends with a tab. Cells below each other in consecutive lines form a column block, as wide as its widest cell;
 //! what follows the last tab of a line belongs to no column. Widths count characters, as Go does, not terminal cells.
 
-/// How wide a column is at least, and how much room follows its widest cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spacing {
-    /// Least width of a column, room included.
+    /// Minimum column width, including the padding.
     pub width_min: usize,
-    /// Blanks after the widest cell.
-    pub room: usize,
+    /// Spaces after the widest cell.
+    pub padding: usize,
 }
 
 impl Spacing {
     /// Tables of `get` and `top` (`printers.GetNewTabWriter`).
-    pub const TABLE: Self = Self { width_min: 6, room: 3 };
+    pub const TABLE: Self = Self { width_min: 6, padding: 3 };
     /// Texts of `describe` (`describe.tabbedString`).
-    pub const DESCRIBE: Self = Self { width_min: 0, room: 2 };
+    pub const DESCRIBE: Self = Self { width_min: 0, padding: 2 };
 }
 
 /// Aligns `text`, whose cells end with tabs.
@@ -29,7 +28,7 @@ pub fn align(text: &str, spacing: Spacing) -> String {
     aligned.join("\n")
 }
 
-/// Finds the blocks of column `column` among `lines`, gives each its width, and goes on inside each.
+/// Computes the width of each block of `column`, and recurses into the block for the next column.
 fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacing: Spacing) {
     let has_cell = |line: &Vec<&str>| column + 1 < line.len();
     let mut start = 0;
@@ -38,7 +37,7 @@ fn measure(lines: &[Vec<&str>], widths: &mut [Vec<usize>], column: usize, spacin
         if height > 0 {
             let block = start..start + height;
             let widest = lines[block.clone()].iter().map(|line| length(line[column])).max().unwrap_or(0);
-            let width = (widest + spacing.room).max(spacing.width_min);
+            let width = (widest + spacing.padding).max(spacing.width_min);
             widths[block.clone()].iter_mut().for_each(|widths| widths.push(width));
             measure(&lines[block.clone()], &mut widths[block], column + 1, spacing);
         }
@@ -69,20 +68,19 @@ pub struct TableWriter {
 }
 
 impl TableWriter {
-    /// A table without columns yet.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// The lines of `rows`, each ended, aligned with each other and with all rows before.
+    /// Formats `rows` as newline-terminated lines, aligned with each other and with earlier rows.
     pub fn rows<R: AsRef<[String]>>(&mut self, rows: &[R]) -> String {
         let rows: Vec<Vec<String>> =
             rows.iter().map(|row| row.as_ref().iter().map(|cell| first_line(cell)).collect()).collect();
         for row in &rows {
             // The last cell of a row is in no column.
             for (column, cell) in row.iter().take(row.len().saturating_sub(1)).enumerate() {
-                let width = (length(cell) + Spacing::TABLE.room).max(Spacing::TABLE.width_min);
+                let width = (length(cell) + Spacing::TABLE.padding).max(Spacing::TABLE.width_min);
                 match self.widths.get_mut(column) {
                     Some(known) => *known = width.max(*known),
                     None => self.widths.push(width),

@@ -10,7 +10,7 @@ use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration};
 use podlab_machine::Catalogue;
 use podlab_model::yaml::{self, Spans};
-use podlab_network::{LoadSpec, LoadStand};
+use podlab_network::{LoadSource, LoadSpec};
 
 use super::goals::Goals;
 use super::spec::{Load, ScenarioFile, ScenarioSpec};
@@ -153,9 +153,9 @@ fn load_spec(load: &Load, cluster: &Cluster) -> Result<LoadSpec, SpecError> {
         dns_cache: load.dns_cache.map(|span| span.0).unwrap_or_default(),
         namespace: load.namespace.as_str().into(),
         stand: match load.from.as_deref().map(|from| (from, from.strip_prefix("pod/"))) {
-            None => LoadStand::Node(load.node.clone().unwrap_or_else(first_worker).into()),
-            Some((_, Some(pod))) => LoadStand::Pod(load.namespace.as_str().into(), pod.into()),
-            Some(("outside", _)) => LoadStand::Outside,
+            None => LoadSource::Node(load.node.clone().unwrap_or_else(first_worker).into()),
+            Some((_, Some(pod))) => LoadSource::Pod(load.namespace.as_str().into(), pod.into()),
+            Some(("outside", _)) => LoadSource::Outside,
             Some((other, _)) => return Err(SpecError::LoadFrom { name: load.name.clone(), from: other.to_owned() }),
         },
     })

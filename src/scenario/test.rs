@@ -128,6 +128,6 @@ fn check_determinism(scenario: &Arc<Scenario>, seed: u64, first: &Run, commands:
     let (one, other) = (history(first.cluster()), history(second.cluster()));
     match one.first_divergence(&other) {
         Some(divergence) => Err(divergence.to_string()),
-        None => Ok(format!("{} events", one.marks().len())),
+        None => Ok(format!("{} events", one.entries().len())),
     }
 }

@@ -43,7 +43,7 @@ impl Scheduler {
         self.bindings.last_number += 1;
         let binding = Binding { number: self.bindings.last_number, queued, node, reservation };
         let pod = &binding.queued.info;
-        if ctx.trace.is_on() {
+        if ctx.trace.is_recording() {
             ctx.record("bind", Object::from(Arc::clone(&pod.pod)).key().path(), format!("to {}", binding.node));
         }
         if self.are_volumes_bound(&binding.reservation) {

@@ -67,7 +67,7 @@ impl Scheduler {
         };
         let rejected_by = error.diagnosis.rejected_by;
         self.record_attempt(&queued, attempt_outcome, error.diagnosis, ctx);
-        if ctx.trace.is_on() {
+        if ctx.trace.is_recording() {
             let path = Object::from(Arc::clone(&pod.pod)).key().path();
             ctx.record("find no node for", path, Arc::clone(&message));
         }

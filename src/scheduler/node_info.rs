@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use podlab_model::core::{Node, Taint};
 use podlab_model::node::NodeExt;
-use podlab_model::resources::NonZero;
+use podlab_model::resources::NonZeroRequests;
 use podlab_model::selector::Labels;
 use podlab_model::{Meta, Resources};
 
@@ -22,7 +22,7 @@ pub struct NodeInfo {
     /// The sum of the requests of its Pods.
     pub requested: Resources,
     /// The requests for scoring, where containers without requests count as small ones.
-    pub non_zero: NonZero,
+    pub non_zero: NonZeroRequests,
     pub pods: Vec<Arc<PodInfo>>,
     pub is_unschedulable: bool,
     /// Names, with sizes in bytes.

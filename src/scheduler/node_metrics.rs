@@ -44,7 +44,7 @@ impl Scheduler {
         if let Ok(response) = outcome
             && let Payload::List(list) = &response.payload
         {
-            for node in list.items.iter().filter_map(NodeMetrics::of) {
+            for node in list.items.iter().filter_map(NodeMetrics::from_object) {
                 let (milli_cpu, memory) = (node.usage.cpu.milli_value(), node.usage.memory.value());
                 used.insert(node.metadata.name().to_owned(), NodeUsage { milli_cpu, memory });
             }

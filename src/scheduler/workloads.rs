@@ -75,7 +75,7 @@ impl Workloads {
             self.owners.get(&(kind, (namespace, owner.name.as_str().into())))
         });
         requirements.extend(owner.into_iter().flat_map(|selector| selector.requirements().iter().cloned()));
-        Selector::of(requirements)
+        Selector::from_requirements(requirements)
     }
 }
 

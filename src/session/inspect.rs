@@ -6,7 +6,7 @@ use podlab_cluster::Cluster;
 use podlab_engine::SimTime;
 use podlab_machine::fs::{Directory, Node};
 use podlab_machine::kernel::{Container, Sandbox};
-use podlab_machine::{ContainerState, LogLine, Machine, ProcessInfo, SignalFate};
+use podlab_machine::{ContainerState, LogLine, Machine, ProcessInfo, SignalRecord};
 use podlab_model::{ObjectKey, Pod, Resource};
 
 const FILES_MAX: usize = 200;
@@ -33,7 +33,7 @@ pub struct ContainerInspection {
     pub exit: Option<(SimTime, i32, &'static str)>,
     /// Its processes, parents before children, with their depth.
     pub processes: Vec<(usize, ProcessInfo)>,
-    pub signals: Vec<SignalFate>,
+    pub signals: Vec<SignalRecord>,
     /// Files that differ from the image: path and size.
     pub files: Vec<(String, u64)>,
     /// Mount path, and whether it is read-only.
@@ -55,9 +55,9 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
     let object = cluster.object(pod);
     let node = object.as_ref().and_then(Pod::of).map(|pod| pod.node_name().to_owned());
     let worker = match node {
-        Some(node) => cluster.worker(&node)?,
+        Some(node) => cluster.node(&node)?,
         // A Pod whose object is gone may still run on a node.
-        None => cluster.workers().iter().find(|worker| sandboxes_of(&worker.machine, pod).next().is_some())?,
+        None => cluster.nodes().iter().find(|worker| sandboxes_of(&worker.machine, pod).next().is_some())?,
     };
     let sandboxes: Vec<&Sandbox> = sandboxes_of(&worker.machine, pod).collect();
     let ip = sandboxes.last()?.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
@@ -100,7 +100,7 @@ fn inspect_container(machine: &Machine, container: &Container) -> ContainerInspe
         started_at: container.started_at,
         exit: container.exit.as_ref().map(|exit| (exit.at, exit.code, exit.reason.as_str())),
         processes: process_tree(&processes),
-        signals: container.fates.clone(),
+        signals: container.signal_records.clone(),
         files,
         mounts: container.config.mounts.iter().map(|mount| (mount.path.clone(), mount.read_only)).collect(),
         ports,

@@ -40,20 +40,20 @@ pub use timed_event::TimedEvent;
 pub use usage::{Sample, UsageHistory};
 pub use why::{Why, WhyLink};
 
-pub use podlab_cluster::outside::{Answer as CallAnswer, Told};
+pub use podlab_cluster::external::{ExternalMessage, ExternalResponse as CallAnswer};
 pub use podlab_cluster::trace::{
-    Landmark, Source as TraceSource, Target as TraceTarget, Trace as RequestTrace, TraceHop,
+    Source as TraceSource, Target as TraceTarget, Trace as RequestTrace, TraceHop, Waypoint,
 };
 pub use podlab_cluster::view::ComponentState;
-pub use podlab_cluster::{Cluster, ComponentName, Fault, Input, MachineNetwork, Master, NameServerState};
+pub use podlab_cluster::{Cluster, ComponentName, ControlPlaneNode, Fault, Input, MachineNetwork, NameServerState};
 pub use podlab_controllers::replicaset::ranking::DeletionCriterion;
 pub use podlab_controllers::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 pub use podlab_etcd::raft::Payload;
 pub use podlab_kubectl::completion::complete;
 pub use podlab_kubectl::words::commands;
 pub use podlab_machine::cri::{DnsData, DnsOutcome};
-pub use podlab_machine::program::prometheus::{Episode, Monitor};
-pub use podlab_machine::{ContainerState, Fate, LogLine, ProcessInfo, Sender, SignalFate};
+pub use podlab_machine::program::prometheus::{AlertInstance, Monitor};
+pub use podlab_machine::{ContainerState, LogLine, ProcessInfo, SignalOutcome, SignalRecord, SignalSender};
 pub use podlab_network::proxy::cost::{Cost as ProxyCost, compare as compare_proxies};
 pub use podlab_network::{Load, LoadStats, Outcome};
 pub use podlab_scenario::{Language, Lesson, Scenario};

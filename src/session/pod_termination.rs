@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::timed_event::TimedEvent;
 use podlab_cluster::Cluster;
 use podlab_engine::{Cause, SimDuration, SimTime};
-use podlab_machine::{Fate, LogLine, Sender, Signal, SignalFate};
+use podlab_machine::{LogLine, Signal, SignalOutcome, SignalRecord, SignalSender};
 use podlab_model::{Kind, ObjectKey};
 
 /// Only this many of the newest causes are read.
@@ -54,7 +54,7 @@ pub enum TerminationEvent {
     PreStopStarted(Arc<str>),
     /// The preStop hook of this container has ended; with the verb in the trace.
     PreStopEnded(Arc<str>, &'static str),
-    Signalled(Arc<str>, SignalFate),
+    Signalled(Arc<str>, SignalRecord),
     LogLine(Arc<str>, Arc<str>),
     /// A process ended that is not PID 1 of its container.
     ProcessEnded {
@@ -138,20 +138,23 @@ impl TimedEvent<TerminationEvent> {
     /// Whether this is the `SIGKILL` of the kubelet.
     #[must_use]
     pub fn is_kill(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, fate) if fate.signal == Signal::Kill && fate.sender == Sender::Outside)
+        matches!(&self.what, TerminationEvent::Signalled(_, fate) if fate.signal == Signal::Kill && fate.sender == SignalSender::Runtime)
     }
 
     /// Whether this is the stop signal of the kubelet.
     #[must_use]
     pub fn is_stop(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, fate) if fate.signal != Signal::Kill && fate.sender == Sender::Outside)
+        matches!(&self.what, TerminationEvent::Signalled(_, fate) if fate.signal != Signal::Kill && fate.sender == SignalSender::Runtime)
     }
 
     /// Whether a signal was ignored, or waits for a command of the shell to end.
     #[must_use]
     pub fn is_unhandled_signal(&self) -> bool {
         let TerminationEvent::Signalled(_, fate) = &self.what else { return false };
-        matches!(fate.fate, Fate::IgnoredByPidOne | Fate::Ignored | Fate::WaitsForCommand { .. })
+        matches!(
+            fate.outcome,
+            SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored | SignalOutcome::WaitsForCommand { .. }
+        )
     }
 }
 
@@ -250,23 +253,25 @@ fn parse_exit(cause: &Cause) -> Option<TerminationEvent> {
 fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
     let until = termination.ended_at.unwrap_or(SimTime::MAX);
     let within = |at: SimTime| at >= termination.started_at && at <= until;
-    let Some(worker) = cluster.worker(&termination.node) else { return };
+    let Some(worker) = cluster.node(&termination.node) else { return };
     let mut moments = Vec::new();
-    for known in worker.machine.obituaries(&termination.pod.namespace, &termination.pod.name) {
+    for known in worker.machine.termination_records(&termination.pod.namespace, &termination.pod.name) {
         let name = &known.container;
         let exit = known.exit.as_ref().filter(|exit| within(exit.at));
-        let touched = known.fates.iter().any(|fate| within(fate.at)) || exit.is_some();
+        let touched = known.signal_records.iter().any(|fate| within(fate.at)) || exit.is_some();
         if !touched {
             continue;
         }
-        for fate in known.fates.iter().filter(|fate| within(fate.at)) {
+        for fate in known.signal_records.iter().filter(|fate| within(fate.at)) {
             moments.push(TimedEvent { at: fate.at, what: TerminationEvent::Signalled(Arc::clone(name), fate.clone()) });
         }
         for line in known.lines.iter().filter(|line| within(line.at)) {
             moments.push(TimedEvent { at: line.at, what: log_line(name, line) });
         }
-        for removed in
-            known.ends.iter().filter(|removed| within(removed.at) && exit.is_none_or(|exit| exit.at != removed.at))
+        for removed in known
+            .process_exits
+            .iter()
+            .filter(|removed| within(removed.at) && exit.is_none_or(|exit| exit.at != removed.at))
         {
             let what = TerminationEvent::ProcessEnded {
                 pid: removed.pid,
@@ -299,7 +304,7 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
     let network = cluster.network();
     let clients: Vec<Arc<str>> = cluster.loads().iter().filter_map(|load| cluster.node_of(&load.spec)).collect();
     for removed in network
-        .departures()
+        .removed_endpoints()
         .filter(|removed| *removed.pod == *termination.pod.name && *removed.service.0 == *termination.pod.namespace)
     {
         if removed.at < termination.started_at || removed.at > until {
@@ -309,9 +314,10 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
         let endpoint_removed =
             |at, by| TimedEvent { at, what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by } };
         termination.moments.push(endpoint_removed(removed.at, Arc::default()));
-        let workers = cluster.workers().iter().filter(|worker| worker.is_on);
-        let mut learnt: Vec<_> =
-            workers.filter_map(|worker| Some((network.forgotten_at(&worker.name, removed)?, &worker.name))).collect();
+        let workers = cluster.nodes().iter().filter(|worker| worker.is_on);
+        let mut learnt: Vec<_> = workers
+            .filter_map(|worker| Some((network.removal_programmed_at(&worker.name, removed)?, &worker.name)))
+            .collect();
         learnt.sort();
         let count = learnt.len();
         let shown = learnt.into_iter().enumerate().filter(|(index, (_, name))| {

@@ -11,7 +11,7 @@ pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;
 use podlab_machine::{
-    Catalogue, ContainerConfig, ContainerId, Happening, LogStream, Machine, MachineConfig, Mount, MountSource,
+    Catalogue, ContainerConfig, ContainerId, LogStream, Machine, MachineConfig, MachineEventKind, Mount, MountSource,
     SandboxConfig, VolumeHandle, VolumeOptions,
 };
 
@@ -77,7 +77,7 @@ impl Script {
             }
             let happened = machine.advance(now);
             events.extend(happened.into_iter().filter_map(|event| match event.what {
-                Happening::NotModelled { note, .. } => {
+                MachineEventKind::NotModelled { note, .. } => {
                     Some(TimedEvent { at: event.at, what: ScriptEvent::Note(note.to_string()) })
                 }
                 _ => None,
@@ -105,7 +105,7 @@ impl Script {
         match &self.file {
             Some(name) => {
                 let handle = VolumeHandle::new("script");
-                let files = Directory::of_files([(name.as_str(), self.text.as_bytes())], 0o755);
+                let files = Directory::from_files([(name.as_str(), self.text.as_bytes())], 0o755);
                 machine.attach_volume(handle.clone(), files, VolumeOptions::default());
                 let source = MountSource::Volume(handle);
                 mounts.push(Mount { path: FOLDER.into(), source, sub_path: String::new(), read_only: false });
@@ -142,8 +142,8 @@ fn container_events(machine: &Machine, id: ContainerId) -> Vec<TimedScriptEvent>
         let what = if line.stream == LogStream::Stderr { ScriptEvent::Error(text) } else { ScriptEvent::Output(text) };
         TimedEvent { at: line.at, what }
     };
-    let fates = machine.signal_fates(id).iter();
-    let signals = fates.map(|fate| TimedEvent { at: fate.at, what: ScriptEvent::Signal(fate.sentence()) });
+    let fates = machine.signal_records(id).iter();
+    let signals = fates.map(|fate| TimedEvent { at: fate.at, what: ScriptEvent::Signal(fate.describe()) });
     let exit = machine.container_status(id).and_then(|status| status.exit);
     let exit = exit.map(|exit| TimedEvent { at: exit.at, what: ScriptEvent::Exit(exit.code, exit.reason.as_str()) });
     // At the same instant the signal comes before the output of its trap.

@@ -109,7 +109,7 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
     let is_own = |one: &&Sandbox| {
         one.is_ready && *one.config.namespace == *pod.metadata.namespace() && *one.config.name == *pod.metadata.name()
     };
-    let sandbox = cluster.worker(pod.node_name()).and_then(|worker| worker.machine.sandboxes().find(is_own));
+    let sandbox = cluster.node(pod.node_name()).and_then(|worker| worker.machine.sandboxes().find(is_own));
     Backend {
         pod: key_of(pod),
         node: pod.node_name().to_owned(),
@@ -133,7 +133,7 @@ fn port_state(pod: &Pod, port: &ServicePort, sandbox: Option<&Sandbox>) -> PortS
     };
     let number = u16::try_from(number).unwrap_or(0);
     let Some(sandbox) = sandbox else { return PortState::NotListening(number, Vec::new()) };
-    if sandbox.listens_to_all(number) {
+    if sandbox.listens_externally(number) {
         return PortState::Listening(number);
     }
     if sandbox.listeners.contains_key(&number) {

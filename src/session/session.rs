@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_apiserver::Request;
-use podlab_cluster::outside::Told;
+use podlab_cluster::external::ExternalMessage;
 use podlab_cluster::{Cluster, Fault, FaultError, Input, SpecError};
 use podlab_engine::{Journal, SimDuration, SimTime};
 use podlab_scenario::timeline;
@@ -226,8 +226,8 @@ impl Session {
     }
 
     /// The answers to requests from outside since the last call.
-    pub fn take_told(&mut self) -> Vec<Told> {
-        self.cluster.take_told()
+    pub fn take_told(&mut self) -> Vec<ExternalMessage> {
+        self.cluster.take_external_messages()
     }
 
     pub fn step(&mut self) {
@@ -274,7 +274,7 @@ impl Session {
         // Handles the input first, so that kubectl no longer waits for an editor that was just closed.
         self.finish_instant();
         let end = self.cluster.now() + time_limit;
-        while !self.cluster.invocation(invocation).is_some_and(|running| running.is_waiting_or_over()) {
+        while !self.cluster.invocation(invocation).is_some_and(|running| running.is_waiting_or_finished()) {
             if self.cluster.next_at().is_none_or(|at| at > end) {
                 self.finish_instant();
                 return false;

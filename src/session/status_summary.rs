@@ -36,7 +36,7 @@ const MANAGED: [Kind; 9] = [
 /// The component that an object waits for, if that does not run.
 pub(super) fn absent_component(cluster: &Cluster, object: &Object) -> Option<AbsentComponent> {
     let components = cluster.components();
-    let leads = |wanted| components.iter().any(|state: &ComponentState| state.component == wanted && state.leads);
+    let leads = |wanted| components.iter().any(|state: &ComponentState| state.component == wanted && state.is_leader);
     let missing = |wanted| (!leads(wanted)).then_some(AbsentComponent::Component(wanted));
     let Some(pod) = Pod::of(object) else {
         return MANAGED.contains(&object.kind()).then(|| missing(ComponentName::KubeControllerManager)).flatten();

@@ -36,7 +36,7 @@ impl Session {
         self.past = None;
         self.cluster = past.cluster;
         // The replay repeats answers and files that were already delivered.
-        self.cluster.take_told();
+        self.cluster.take_external_messages();
         self.cluster.take_written();
         self.lesson = past.lesson;
         self.journal.truncate(past.journal_len);

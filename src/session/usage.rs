@@ -34,8 +34,8 @@ impl Default for UsageHistory {
 
 fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
     let (at, mut samples) = (cluster.now(), Vec::new());
-    let count: usize = cluster.workers().iter().map(|worker| worker.machine.containers().count()).sum();
-    for worker in cluster.workers().iter().filter(|worker| worker.is_on) {
+    let count: usize = cluster.nodes().iter().map(|worker| worker.machine.containers().count()).sum();
+    for worker in cluster.nodes().iter().filter(|worker| worker.is_on) {
         let machine = &worker.machine;
         let sample = Sample { at, cpu: machine.usage().cpu_milli, memory: machine.memory_used() };
         samples.push(((Arc::default(), Arc::default(), Arc::clone(&worker.name)), sample));

@@ -7,7 +7,7 @@ use podlab_cluster::Cluster;
 use podlab_controllers::RolloutStatus;
 use podlab_controllers::replicaset::ranking::DeletionCriterion;
 use podlab_engine::{CauseId, SimTime};
-use podlab_machine::SignalFate;
+use podlab_machine::SignalRecord;
 use podlab_model::{Kind, ObjectKey, Pod, Resource};
 use podlab_scheduler::{Counterfactual, PreemptionInfo};
 
@@ -36,7 +36,7 @@ pub struct Why {
     /// The rules that denied a request for this object.
     pub refusals: Vec<Refusal>,
     /// The signals to processes of a Pod with their effects, oldest first.
-    pub signals: Vec<SignalFate>,
+    pub signals: Vec<SignalRecord>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,12 +66,12 @@ impl WhyLink {
 pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
     let chain = cluster.last_cause(key).map(|cause| chain(cluster, cause)).unwrap_or_default();
     let Some(object) = cluster.object(key) else {
-        let room = if key.kind == Kind::Pod { cluster.room_made(key) } else { None };
+        let room = if key.kind == Kind::Pod { cluster.recent_preemption(key) } else { None };
         return Why { state: format!("{key} does not exist"), chain, room, ..Why::default() };
     };
     let mut why = Why {
         state: status_summary(cluster, key, &object),
-        standing: cluster.standing(key),
+        standing: cluster.rollout_status(key),
         absent: absent_component(cluster, &object),
         chain,
         order: cluster.deletion_order(key),
@@ -82,7 +82,7 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
             why.counterfactuals = cluster.counterfactuals(pod);
         }
         let is_about_room = pod.condition("DisruptionTarget").is_some() || pod.status.nominated_node_name.is_some();
-        why.room = if is_about_room { cluster.room_made(key) } else { None };
+        why.room = if is_about_room { cluster.recent_preemption(key) } else { None };
         why.signals = signals(cluster, key);
     }
     let said = match &why.standing {
@@ -94,15 +94,15 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
 }
 
 /// The signals to the containers of a Pod, as far as its node still has them.
-fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalFate> {
+fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
     let mut signals = Vec::new();
-    for machine in cluster.workers().iter().map(|worker| &worker.machine) {
+    for machine in cluster.nodes().iter().map(|worker| &worker.machine) {
         let own = machine
             .sandboxes()
             .filter(|sandbox| *sandbox.config.namespace == *key.namespace && *sandbox.config.name == *key.name);
         for sandbox in own.map(|sandbox| sandbox.id) {
             let containers = machine.containers().filter(|container| container.sandbox == sandbox);
-            let fates = containers.flat_map(|container| machine.signal_fates(container.id));
+            let fates = containers.flat_map(|container| machine.signal_records(container.id));
             signals.extend(fates.cloned());
         }
     }

@@ -1,7 +1,7 @@
-//! The attach/detach controller: brings disks to the nodes whose Pods need them, and takes them away again.
+//! The attach/detach controller: attaches disks to the nodes whose Pods need them, and detaches them afterwards.
 //!
-//! Models `pkg/controller/volume/attachdetach`. **Not modelled:** `VolumeAttachment` objects; what is attached is told by
-//! `node.status.volumesAttached` alone.
+//! Models `pkg/controller/volume/attachdetach`. **Not modelled:** `VolumeAttachment` objects; attachments are recorded only in
+//! `node.status.volumesAttached`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,25 +18,23 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
 use super::driver;
 
-/// A disk of a node that does not answer is taken away by force after so long. Source: `attach_detach_controller.go`,
-/// `ReconcilerMaxWaitForUnmountDuration`.
-const FORCE_AFTER: SimDuration = SimDuration::from_secs(360);
-/// A disk that somebody else has is asked for again after so long.
+/// How long to wait for a node to unmount a disk. Source: `attach_detach_controller.go`, `ReconcilerMaxWaitForUnmountDuration`.
+const FORCE_DETACH_AFTER: SimDuration = SimDuration::from_secs(360);
+/// The base of the retry interval for a disk that is attached to another node.
 const BUSY_RETRY: SimDuration = SimDuration::from_secs(1);
-/// Makes a node's disks free at once. Source: `pkg/apis/core/taints.go`.
+/// This taint force-detaches a node's unneeded disks at once. Source: `pkg/apis/core/taints.go`.
 const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
-/// The controller.
 #[derive(Clone, Debug, Default)]
 pub struct AttachDetach {
     /// Since when a disk has not been needed on a node that still uses it.
     unneeded_since: BTreeMap<(Arc<str>, String), SimTime>,
-    /// Pods that were told that somebody else has their disk.
-    told: BTreeSet<(String, String)>,
+    /// The Pod UIDs and devices for which a Multi-Attach Event was recorded.
+    multi_attach_reported: BTreeSet<(String, String)>,
 }
 
 /// One disk that a Pod needs.
-struct Need<'a> {
+struct DesiredAttachment<'a> {
     pod: &'a Arc<Pod>,
     volume: &'a Arc<PersistentVolume>,
     device: String,
@@ -64,7 +62,7 @@ impl Controller for AttachDetach {
                     enqueue.add(ObjectKey::new(Kind::Node, "", pod.node_name()));
                 }
             }
-            // A disk that became free may be what another node waits for.
+            // Another node may be waiting for a disk that was just detached.
             Object::Node(node) => {
                 let attached = |node: &Node| node.status.as_ref().and_then(|status| status.volumes_attached.clone());
                 let old = delta.old.as_ref().and_then(|old| old.get::<Node>()).and_then(|old| attached(old));
@@ -86,7 +84,7 @@ impl Controller for AttachDetach {
 
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         let Some(node) = caches.get::<Node>("", &key.name) else { return Plan::none() };
-        let needs = needs_of(&key.name, caches);
+        let desired = desired_attachments(&key.name, caches);
         let status = node.status.clone().unwrap_or_default();
         let attached: Vec<AttachedVolume> = status.volumes_attached.unwrap_or_default();
         let in_use = status.volumes_in_use.unwrap_or_default();
@@ -94,34 +92,34 @@ impl Controller for AttachDetach {
         let force =
             node.spec.as_ref().is_some_and(|spec| spec.taints.iter().flatten().any(|it| it.key == OUT_OF_SERVICE));
         next.retain(|volume| {
-            let is_needed = needs.iter().any(|need| need.device == volume.name);
+            let is_needed = desired.iter().any(|attachment| attachment.device == volume.name);
             let id = (Arc::clone(&key.name), volume.name.clone());
             if is_needed {
                 self.unneeded_since.remove(&id);
                 return true;
             }
             let since = *self.unneeded_since.entry(id.clone()).or_insert(ctx.now);
-            let is_used = in_use.contains(&volume.name) && !force && ctx.now.since(since) < FORCE_AFTER;
+            let is_used = in_use.contains(&volume.name) && !force && ctx.now.since(since) < FORCE_DETACH_AFTER;
             if is_used {
-                retry = Some((since + FORCE_AFTER).since(ctx.now));
+                retry = Some((since + FORCE_DETACH_AFTER).since(ctx.now));
             } else {
                 self.unneeded_since.remove(&id);
                 ctx.record("detach disk", key.path(), volume.name.as_str());
             }
             is_used
         });
-        for need in &needs {
-            if next.iter().any(|volume| volume.name == need.device) {
+        for attachment in &desired {
+            if next.iter().any(|volume| volume.name == attachment.device) {
                 continue;
             }
-            match self.holder(need, &key.name, caches) {
+            match self.exclusive_holder(attachment, &key.name, caches) {
                 Some(holder) => {
-                    self.tell_busy(need, &holder, caches, recorder, ctx);
+                    self.report_multi_attach(attachment, &holder, caches, recorder, ctx);
                     retry = Some(retry.map_or(BUSY_RETRY * 30, |earlier: SimDuration| earlier.min(BUSY_RETRY * 30)));
                 }
                 None => {
-                    ctx.record("attach disk", key.path(), need.device.as_str());
-                    next.push(AttachedVolume { name: need.device.clone(), device_path: String::new() });
+                    ctx.record("attach disk", key.path(), attachment.device.as_str());
+                    next.push(AttachedVolume { name: attachment.device.clone(), device_path: String::new() });
                 }
             }
         }
@@ -131,12 +129,14 @@ impl Controller for AttachDetach {
         let patch = json!({"status": {"volumesAttached": next}});
         let request = ctx.request(Verb::Patch, Kind::Node, "").named(Arc::clone(&key.name)).part(Subresource::Status);
         let mut plan = Plan::call(request.body(Body::Patch(PatchType::Merge, patch)));
-        for need in needs.iter().filter(|need| next.iter().any(|it| it.name == need.device)) {
-            if !attached.iter().any(|volume| volume.name == need.device) {
-                let message = format!("AttachVolume.Attach succeeded for volume \"{}\" ", need.volume.metadata.name());
-                let pod = Object::Pod(Arc::clone(need.pod));
+        for attachment in desired.iter().filter(|attachment| next.iter().any(|it| it.name == attachment.device)) {
+            if !attached.iter().any(|volume| volume.name == attachment.device) {
+                let message =
+                    format!("AttachVolume.Attach succeeded for volume \"{}\" ", attachment.volume.metadata.name());
+                let pod = Object::Pod(Arc::clone(attachment.pod));
                 recorder.event(ctx, &pod, EventType::Normal, "SuccessfulAttachVolume", message);
-                self.told.remove(&(need.pod.metadata.uid().to_owned(), need.device.clone()));
+                self.multi_attach_reported
+                    .remove(&(attachment.pod.metadata.uid().to_owned(), attachment.device.clone()));
             }
         }
         plan.requeue_after = retry;
@@ -153,14 +153,14 @@ impl Controller for AttachDetach {
 }
 
 /// The disks that the Pods of a node need.
-fn needs_of<'a>(node: &'a str, caches: &'a Caches) -> Vec<Need<'a>> {
-    let mut needs: Vec<Need<'a>> = Vec::new();
+fn desired_attachments<'a>(node: &'a str, caches: &'a Caches) -> Vec<DesiredAttachment<'a>> {
+    let mut desired: Vec<DesiredAttachment<'a>> = Vec::new();
     for pod in caches.pods_on(node).filter(|pod| !pod.is_terminal()) {
         for volume in pod.spec.volumes.as_deref().unwrap_or_default() {
-            let own = format!("{}-{}", pod.metadata.name(), volume.name);
+            let ephemeral_claim = format!("{}-{}", pod.metadata.name(), volume.name);
             let claim = match (&volume.persistent_volume_claim, &volume.ephemeral) {
                 (Some(source), _) => source.claim_name.as_str(),
-                (None, Some(_)) => own.as_str(),
+                (None, Some(_)) => ephemeral_claim.as_str(),
                 (None, None) => continue,
             };
             let claim = caches.get::<PersistentVolumeClaim>(pod.metadata.namespace(), claim);
@@ -168,53 +168,57 @@ fn needs_of<'a>(node: &'a str, caches: &'a Caches) -> Vec<Need<'a>> {
             let Some(volume) = bound.and_then(|name| caches.get::<PersistentVolume>("", name)) else { continue };
             let csi = volume.spec.as_ref().and_then(|spec| spec.csi.as_ref());
             if let Some(csi) = csi.filter(|csi| csi.driver == driver::NAME) {
-                needs.push(Need { pod, volume, device: driver::device_name(&csi.volume_handle) });
+                desired.push(DesiredAttachment { pod, volume, device: driver::device_name(&csi.volume_handle) });
             }
         }
     }
-    needs
+    desired
 }
 
 impl AttachDetach {
-    /// The other node that has a disk which only one may have.
-    fn holder(&self, need: &Need<'_>, node: &str, caches: &Caches) -> Option<String> {
-        let modes = need.volume.spec.as_ref().and_then(|spec| spec.access_modes.clone()).unwrap_or_default();
+    /// The other node to which a single-node disk is attached, if any.
+    fn exclusive_holder(&self, attachment: &DesiredAttachment<'_>, node: &str, caches: &Caches) -> Option<String> {
+        let modes = attachment.volume.spec.as_ref().and_then(|spec| spec.access_modes.clone()).unwrap_or_default();
         if modes.iter().any(|mode| matches!(mode.as_str(), "ReadWriteMany" | "ReadOnlyMany")) {
             return None;
         }
-        let has = |other: &&Arc<Node>| {
+        let has_attached = |other: &&Arc<Node>| {
             let attached = other.status.as_ref().and_then(|status| status.volumes_attached.as_deref());
-            other.metadata.name() != node && attached.unwrap_or_default().iter().any(|it| it.name == need.device)
+            other.metadata.name() != node && attached.unwrap_or_default().iter().any(|it| it.name == attachment.device)
         };
-        caches.all::<Node>().find(has).map(|other| other.metadata.name().to_owned())
+        caches.all::<Node>().find(has_attached).map(|other| other.metadata.name().to_owned())
     }
 
-    /// Tells a Pod, once, that somebody else has its disk.
-    fn tell_busy(
+    /// Records a Multi-Attach Event, once per Pod and disk.
+    fn report_multi_attach(
         &mut self,
-        need: &Need<'_>,
+        attachment: &DesiredAttachment<'_>,
         holder: &str,
         caches: &Caches,
         recorder: &mut Recorder,
         ctx: &mut Ctx<'_>,
     ) {
-        if !self.told.insert((need.pod.metadata.uid().to_owned(), need.device.clone())) {
+        if !self.multi_attach_reported.insert((attachment.pod.metadata.uid().to_owned(), attachment.device.clone())) {
             return;
         }
-        let others = needs_of(holder, caches);
-        let others: Vec<_> = others.iter().filter(|other| other.device == need.device).map(|other| other.pod).collect();
-        let namespace = need.pod.metadata.namespace();
-        let (near, far): (Vec<_>, Vec<_>) = others.into_iter().partition(|pod| pod.metadata.namespace() == namespace);
-        let names = near.iter().map(|pod| pod.metadata.name()).collect::<Vec<_>>().join(", ");
-        let why = match (near.len(), far.len()) {
+        let others = desired_attachments(holder, caches);
+        let others: Vec<_> =
+            others.iter().filter(|other| other.device == attachment.device).map(|other| other.pod).collect();
+        let namespace = attachment.pod.metadata.namespace();
+        let (same_namespace, elsewhere): (Vec<_>, Vec<_>) =
+            others.into_iter().partition(|pod| pod.metadata.namespace() == namespace);
+        let names = same_namespace.iter().map(|pod| pod.metadata.name()).collect::<Vec<_>>().join(", ");
+        let detail = match (same_namespace.len(), elsewhere.len()) {
             (0, 0) => "Volume is already exclusively attached to one node and can't be attached to another".to_owned(),
-            (0, far) => format!("Volume is already used by {far} pod(s) in different namespaces"),
+            (0, elsewhere) => format!("Volume is already used by {elsewhere} pod(s) in different namespaces"),
             (_, 0) => format!("Volume is already used by pod(s) {names}"),
-            (_, far) => format!("Volume is already used by pod(s) {names} and {far} pod(s) in different namespaces"),
+            (_, elsewhere) => {
+                format!("Volume is already used by pod(s) {names} and {elsewhere} pod(s) in different namespaces")
+            }
         };
-        let message = format!("Multi-Attach error for volume \"{}\" {why}", need.volume.metadata.name());
+        let message = format!("Multi-Attach error for volume \"{}\" {detail}", attachment.volume.metadata.name());
         ctx.record("disk is busy", format!("nodes/{holder}"), message.as_str());
-        let pod = Object::Pod(Arc::clone(need.pod));
+        let pod = Object::Pod(Arc::clone(attachment.pod));
         recorder.event(ctx, &pod, EventType::Warning, "FailedAttachVolume", message);
     }
 }

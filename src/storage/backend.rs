@@ -1,21 +1,21 @@
-//! The volume plugins: which one a volume belongs to, and what each does on a node.
+//! Dispatches the kubelet's volume operations to the plugin for each volume type.
 //!
 //! Models `pkg/volume/plugins.go`.
 
 use podlab_machine::{
-    Claim, Machine, Mounted, VolumeError, VolumeHandle, VolumeObjects, VolumeOptions, VolumePlugins, VolumeRequest,
+    Machine, MountedVolume, VolumeCleanup, VolumeError, VolumeHandle, VolumeObjects, VolumeOptions, VolumePlugins,
+    VolumeRequest,
 };
 use podlab_model::core::Volume;
 
 use super::disks::Disks;
-use super::plugin::{claim, empty_dir, files, group, host_path, nfs, payload};
+use super::plugin::{atomic_writer, claim, empty_dir, fs_group, host_path, nfs, payload};
 
 /// The plugins of all nodes, and the disks behind them.
 #[derive(Clone, Debug, Default)]
 pub struct VolumeBackend {
-    /// The disks of the cluster.
     pub disks: Disks,
-    contents: files::Contents,
+    contents: atomic_writer::ContentCache,
 }
 
 impl VolumePlugins for VolumeBackend {
@@ -24,7 +24,7 @@ impl VolumePlugins for VolumeBackend {
         request: &VolumeRequest<'_>,
         objects: &mut dyn VolumeObjects,
         machine: &mut Machine,
-    ) -> Result<Mounted, VolumeError> {
+    ) -> Result<MountedVolume, VolumeError> {
         let volume = request.volume;
         if let Some(source) = &volume.empty_dir {
             return Ok(empty_dir::set_up(request, source, machine));
@@ -32,16 +32,22 @@ impl VolumePlugins for VolumeBackend {
         if let Some(source) = &volume.host_path {
             return host_path::set_up(&volume.name, &source.path, source.type_.as_deref(), machine);
         }
-        if payload::is_of(volume) {
-            let payload = payload::of(request, objects, &mut self.contents)?;
+        if payload::supports(volume) {
+            let payload = payload::build(request, objects, &mut self.contents)?;
             let handle = empty_dir::handle(request);
             let in_memory = volume.secret.is_some() || volume.projected.is_some();
             let options = VolumeOptions { size_limit: None, in_memory };
-            let mut contents = files::directory(&payload, request.now);
-            group::give(request, &mut contents, true);
+            let mut contents = atomic_writer::directory(&payload, request.now);
+            fs_group::apply(request, &mut contents, true);
             machine.attach_volume(handle.clone(), contents, options);
             let source = podlab_machine::MountSource::Volume(handle.clone());
-            return Ok(Mounted { source, read_only: true, is_live: true, device: None, claim: Claim::Pod(handle) });
+            return Ok(MountedVolume {
+                source,
+                read_only: true,
+                is_live: true,
+                device: None,
+                cleanup: VolumeCleanup::Pod(handle),
+            });
         }
         if let Some(source) = &volume.nfs {
             let read_only = source.read_only == Some(true);
@@ -56,46 +62,55 @@ impl VolumePlugins for VolumeBackend {
             let name = format!("{pod}-{}", volume.name);
             return claim::set_up(request, &name, false, objects, &mut self.disks, machine);
         }
-        Err(refused(volume))
+        Err(unsupported_volume_error(volume))
     }
 
     fn refresh(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine) {
-        // An object that has gone leaves the files as they are, as the kubelet does.
-        if let Ok(payload) = payload::of(request, objects, &mut self.contents) {
+        // If the source object was deleted, keep the files, as the kubelet does.
+        if let Ok(payload) = payload::build(request, objects, &mut self.contents) {
             let handle = empty_dir::handle(request);
-            let mut fresh = files::directory(&payload, request.now);
-            group::give(request, &mut fresh, true);
-            let is_same = machine.volume(&handle).is_some_and(|volume| files::is_same(&volume.directory, &fresh));
+            let mut fresh = atomic_writer::directory(&payload, request.now);
+            fs_group::apply(request, &mut fresh, true);
+            let is_same =
+                machine.volume(&handle).is_some_and(|volume| atomic_writer::is_same(&volume.directory, &fresh));
             if !is_same {
                 machine.update_volume(&handle, fresh);
             }
         }
     }
 
-    fn freeze(&mut self, mounted: &Mounted, path: &str, copy: &VolumeHandle, machine: &mut Machine) -> bool {
-        let Claim::Pod(handle) = &mounted.claim else { return false };
-        let Some(contents) = machine.volume(handle).and_then(|volume| files::part(&volume.directory, path)) else {
+    fn snapshot_sub_path(
+        &mut self,
+        mounted: &MountedVolume,
+        path: &str,
+        copy: &VolumeHandle,
+        machine: &mut Machine,
+    ) -> bool {
+        let VolumeCleanup::Pod(handle) = &mounted.cleanup else { return false };
+        let Some(contents) =
+            machine.volume(handle).and_then(|volume| atomic_writer::copy_sub_path(&volume.directory, path))
+        else {
             return false;
         };
         machine.attach_volume(copy.clone(), contents, VolumeOptions::default());
         true
     }
 
-    fn tear_down(&mut self, mounted: &Mounted, machine: &mut Machine) {
-        match &mounted.claim {
-            Claim::Nothing => {}
-            Claim::Pod(handle) => drop(machine.detach_volume(handle)),
-            Claim::Disk(handle, user) => self.disks.disconnect(handle, user, machine),
+    fn tear_down(&mut self, mounted: &MountedVolume, machine: &mut Machine) {
+        match &mounted.cleanup {
+            VolumeCleanup::Nothing => {}
+            VolumeCleanup::Pod(handle) => drop(machine.detach_volume(handle)),
+            VolumeCleanup::Disk(handle, user) => self.disks.disconnect(handle, user, machine),
         }
     }
 
-    fn exchange(&mut self, machine: &mut Machine) {
-        self.disks.exchange(machine);
+    fn sync_disks(&mut self, machine: &mut Machine) {
+        self.disks.sync(machine);
     }
 }
 
-/// A type that Kubernetes has given up, or that podlab does not model.
-fn refused(volume: &Volume) -> VolumeError {
+/// The error for a volume type that Kubernetes has removed or that podlab does not model.
+fn unsupported_volume_error(volume: &Volume) -> VolumeError {
     let name = &volume.name;
     let is_removed = volume.glusterfs.is_some()
         || volume.rbd.is_some()

@@ -1,4 +1,4 @@
-//! The disks of the cluster: what lies on them outlives containers, Pods and nodes.
+//! Persistent disks and NFS exports, whose data outlives containers, Pods and nodes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -15,65 +15,62 @@ pub struct Disks {
 /// One disk, or one export of a file server.
 #[derive(Clone, Debug)]
 pub struct Disk {
-    /// What lies on it, as of the last exchange with a node that has it.
+    /// As of the last sync with a node that mounts it.
     pub contents: Directory,
-    /// How many bytes fit.
+    /// In bytes.
     pub capacity: Option<u64>,
     /// Which volumes of which Pods use it, by machine.
     users: BTreeMap<Arc<str>, BTreeSet<Arc<str>>>,
-    /// What each machine that has it saw last.
-    seen: BTreeMap<Arc<str>, Directory>,
+    /// The contents at each machine's last sync.
+    last_synced: BTreeMap<Arc<str>, Directory>,
 }
 
 impl Disks {
-    /// The disk behind a handle, made if there is none: empty, and its root folder belongs to root.
+    /// Returns the disk, creating it empty and owned by root if needed.
     pub fn disk_mut(&mut self, handle: &VolumeHandle) -> &mut Disk {
         self.disks.entry(handle.clone()).or_insert_with(|| Disk {
             contents: Directory::with_mode(0o755),
             capacity: None,
             users: BTreeMap::new(),
-            seen: BTreeMap::new(),
+            last_synced: BTreeMap::new(),
         })
     }
 
-    /// A disk that nobody has used gets a file system. That of ext4 is not empty: what a check finds goes into a folder of its own.
+    /// Creates an ext4 file system, including `lost+found`, unless the disk already exists.
     pub fn format(&mut self, handle: &VolumeHandle) {
         if !self.disks.contains_key(handle) {
-            let found = Node::Directory(Directory::with_mode(0o700));
-            self.disk_mut(handle).contents.put(&["lost+found"], found).unwrap_or_default();
+            let lost_and_found = Node::Directory(Directory::with_mode(0o700));
+            self.disk_mut(handle).contents.put(&["lost+found"], lost_and_found).unwrap_or_default();
         }
     }
 
-    /// A disk that exists.
     #[must_use]
     pub fn disk(&self, handle: &VolumeHandle) -> Option<&Disk> {
         self.disks.get(handle)
     }
 
-    /// All disks, by handle.
     pub fn iter(&self) -> impl Iterator<Item = (&VolumeHandle, &Disk)> {
         self.disks.iter()
     }
 
-    /// A disk is destroyed with all that is on it.
     pub fn destroy(&mut self, handle: &VolumeHandle) {
         self.disks.remove(handle);
     }
 
-    /// A Pod of this machine uses the disk: the first one brings its contents along.
+    /// Adds a user on this machine. The first one copies the disk's contents to the machine.
     pub fn connect(&mut self, handle: &VolumeHandle, user: &Arc<str>, capacity: Option<u64>, machine: &mut Machine) {
         let name = Arc::clone(&machine.config().name);
         let disk = self.disk_mut(handle);
         disk.capacity = capacity.or(disk.capacity);
         disk.users.entry(Arc::clone(&name)).or_default().insert(Arc::clone(user));
-        disk.seen.entry(name).or_insert_with(|| disk.contents.clone());
+        disk.last_synced.entry(name).or_insert_with(|| disk.contents.clone());
         if machine.volume(handle).is_none() {
             let options = VolumeOptions { size_limit: disk.capacity, in_memory: false };
             machine.attach_volume(handle.clone(), disk.contents.clone(), options);
         }
     }
 
-    /// A Pod of this machine uses the disk no longer: the last one leaves its contents behind.
+    /// Removes a user on this machine. The last one writes the contents back.
     pub fn disconnect(&mut self, handle: &VolumeHandle, user: &Arc<str>, machine: &mut Machine) {
         let name = Arc::clone(&machine.config().name);
         let Some(disk) = self.disks.get_mut(handle) else { return };
@@ -84,29 +81,29 @@ impl Disks {
             }
         }
         disk.users.remove(&name);
-        let seen = disk.seen.remove(&name);
+        let last_synced = disk.last_synced.remove(&name);
         if let Some(contents) = machine.detach_volume(handle)
-            && seen.is_none_or(|seen| !seen.is_same_as(&contents))
+            && last_synced.is_none_or(|last_synced| !last_synced.is_same_as(&contents))
         {
             disk.contents = contents;
         }
     }
 
-    /// What a machine wrote goes to its disks, and what others wrote to shared ones comes to it. To be called after a machine
-    /// ran. When two machines wrote at the same time the later exchange wins, as on a file server without locks.
-    pub fn exchange(&mut self, machine: &mut Machine) {
+    /// Copies a machine's writes to its disks, and other machines' writes on shared disks to it. Call it after the machine has
+    /// run. On concurrent writes the later sync wins, as on a file server without locks.
+    pub fn sync(&mut self, machine: &mut Machine) {
         let name = Arc::clone(&machine.config().name);
         for (handle, disk) in &mut self.disks {
-            let Some(seen) = disk.seen.get_mut(&name) else { continue };
+            let Some(last_synced) = disk.last_synced.get_mut(&name) else { continue };
             let Some(volume) = machine.volume(handle) else { continue };
-            if !volume.directory.is_same_as(seen) {
+            if !volume.directory.is_same_as(last_synced) {
                 disk.contents = volume.directory.clone();
-            } else if !disk.contents.is_same_as(seen) {
+            } else if !disk.contents.is_same_as(last_synced) {
                 machine.update_volume(handle, disk.contents.clone());
             } else {
                 continue;
             }
-            *seen = disk.contents.clone();
+            *last_synced = disk.contents.clone();
         }
     }
 }
@@ -119,7 +116,7 @@ mod tests {
 
     fn write(machine: &mut Machine, handle: &VolumeHandle, name: &str) {
         let mut directory = machine.volume(handle).unwrap().directory.clone();
-        directory.put(&[name], Node::File(File::of("x", 0o644))).unwrap();
+        directory.put(&[name], Node::File(File::new("x", 0o644))).unwrap();
         machine.update_volume(handle, directory);
     }
 
@@ -148,8 +145,8 @@ mod tests {
         disks.connect(&handle, &user, None, &mut one);
         disks.connect(&handle, &user, None, &mut two);
         write(&mut one, &handle, "a");
-        disks.exchange(&mut one);
-        disks.exchange(&mut two);
+        disks.sync(&mut one);
+        disks.sync(&mut two);
         assert!(two.volume(&handle).unwrap().directory.entry("a").is_some());
         disks.disconnect(&handle, &user, &mut one);
         write(&mut two, &handle, "b");

@@ -1,15 +1,13 @@
-//! Claims, volumes, classes; provision, attach, mount.
+//! Storage: provisioning, attaching and mounting volumes.
 //!
-//! What comes in: volumes that Pods need on a node ([`VolumeBackend`], asked by the kubelet through
-//! [`VolumePlugins`](podlab_machine::VolumePlugins)), and claims and Pods by watch (two controllers: one
-//! in [`Provisioner`], one that kube-controller-manager runs). What goes out: mounts,
-//! `PersistentVolume`s, `node.status.volumesAttached`, events.
+//! Inputs: the kubelet's volume requests (to [`VolumeBackend`], through [`VolumePlugins`](podlab_machine::VolumePlugins)), and
+//! watches of claims and Pods (by [`Provisioner`] and by the attach/detach controller in kube-controller-manager). Outputs:
+//! mounts, `PersistentVolume`s, `node.status.volumesAttached`, events.
 //!
-//! **Invariants.** What lies on one of the [`Disks`] outlives containers, Pods and nodes. A disk that one node may have is
-//! attached to one node at a time.
+//! **Invariants.** Data on the [`Disks`] outlives containers, Pods and nodes. A disk with a single-node access mode is attached
+//! to at most one node at a time.
 //!
-//! **Not modelled.** Block volumes, snapshots, expansion of the file system, iSCSI and fibre channel, file servers that are slow
-//! or refuse.
+//! **Not modelled.** Block volumes, snapshots, file system expansion, iSCSI and fibre channel, slow or failing file servers.
 //!
 //! Reading order: [`disks`], [`backend`], [`plugin`], [`driver`], [`provisioner`], [`provisioning`], [`attach_detach`].
 

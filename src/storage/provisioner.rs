@@ -1,10 +1,9 @@
-//! The process that provisions podlab's disks: stands for the external provisioner that runs beside a CSI driver.
+//! The process that runs the provisioning controller, like the external-provisioner sidecar of a CSI driver.
 
 use podlab_client::{Caches, Component, Controller, Ctx, Delta, Incoming, Runner, Timer};
 
 use super::provisioning::Provisioning;
 
-/// The process.
 #[derive(Clone)]
 pub struct Provisioner {
     caches: Caches,
@@ -18,7 +17,6 @@ impl Default for Provisioner {
 }
 
 impl Provisioner {
-    /// A process that has not begun.
     #[must_use]
     pub fn new() -> Self {
         let caches = Caches::of(Provisioning.watches().iter().copied());
@@ -54,9 +52,9 @@ impl Component for Provisioner {
             return;
         }
         match incoming {
-            Incoming::Response { ticket, outcome } => {
-                if self.runner.expects(ticket) {
-                    self.runner.on_outcome(ticket, &outcome, ctx);
+            Incoming::Response { ticket: call_id, outcome } => {
+                if self.runner.expects(call_id) {
+                    self.runner.on_outcome(call_id, &outcome, ctx);
                     self.work(&[], ctx);
                 }
             }

@@ -1,4 +1,5 @@
-//! The provisioner of podlab's disks: makes a `PersistentVolume` for a claim whose class names it, and destroys it afterwards.
+//! Dynamic provisioning: creates a `PersistentVolume` for each claim whose class names podlab's driver, and deletes it after
+//! release.
 //!
 //! Models `sigs.k8s.io/sig-storage-lib-external-provisioner/controller/controller.go`. Binding is the business of the
 //! persistent volume controller.
@@ -45,8 +46,8 @@ impl Controller for Provisioning {
             Object::PersistentVolumeClaim(_) | Object::PersistentVolume(_) => enqueue.add(delta.object().key()),
             // Claims may have waited for their class.
             Object::StorageClass(_) => {
-                let waits = caches.all::<PersistentVolumeClaim>().filter(|claim| !is_bound(claim));
-                waits.for_each(|claim| enqueue.add(Object::from((**claim).clone()).key()));
+                let unbound = caches.all::<PersistentVolumeClaim>().filter(|claim| !is_bound(claim));
+                unbound.for_each(|claim| enqueue.add(Object::from((**claim).clone()).key()));
             }
             _ => {}
         }
@@ -55,7 +56,7 @@ impl Controller for Provisioning {
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         match key.kind {
             Kind::PersistentVolumeClaim => provision(key, caches, recorder, ctx),
-            _ => destroy(key, caches, ctx),
+            _ => delete_released(key, caches, ctx),
         }
     }
 
@@ -95,7 +96,7 @@ fn is_bound(claim: &PersistentVolumeClaim) -> bool {
     claim.spec.as_ref().and_then(|spec| spec.volume_name.as_deref()).is_some_and(|name| !name.is_empty())
 }
 
-/// The class of a claim, if it is one of ours.
+/// The claim's StorageClass, if it names this provisioner.
 fn class_of<'a>(claim: &PersistentVolumeClaim, caches: &'a Caches) -> Option<&'a StorageClass> {
     let named = claim.spec.as_ref()?.storage_class_name.as_deref();
     let is_default = |class: &&std::sync::Arc<StorageClass>| class.metadata.annotation(DEFAULT_CLASS) == Some("true");
@@ -113,9 +114,9 @@ fn provision(key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mu
     if is_bound(claim) || claim.metadata.deletion_timestamp.is_some() {
         return Plan::none();
     }
-    let waits = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
+    let waits_for_consumer = class.volume_binding_mode.as_deref() == Some("WaitForFirstConsumer");
     let node = claim.metadata.annotation(SELECTED_NODE).filter(|node| !node.is_empty());
-    if waits && node.is_none() {
+    if waits_for_consumer && node.is_none() {
         return Plan::none();
     }
     let object = Object::from((**claim).clone());
@@ -156,7 +157,7 @@ fn volume_for(
             ..CSIPersistentVolumeSource::default()
         }),
         mount_options: class.mount_options.clone(),
-        node_affinity: zone.map(in_zone),
+        node_affinity: zone.map(zone_affinity),
         persistent_volume_reclaim_policy: Some(class.reclaim_policy.clone().unwrap_or_else(|| "Delete".to_owned())),
         storage_class_name: class.metadata.name.clone(),
         volume_mode: spec.volume_mode,
@@ -165,22 +166,22 @@ fn volume_for(
     volume
 }
 
-/// A disk lies in one zone.
-fn in_zone(zone: String) -> VolumeNodeAffinity {
+/// A disk is reachable from one zone only.
+fn zone_affinity(zone: String) -> VolumeNodeAffinity {
     let requirement =
         NodeSelectorRequirement { key: ZONE.to_owned(), operator: "In".to_owned(), values: Some(vec![zone]) };
     let term = NodeSelectorTerm { match_expressions: Some(vec![requirement]), match_fields: None };
     VolumeNodeAffinity { required: Some(NodeSelector { node_selector_terms: vec![term] }) }
 }
 
-/// A disk of ours whose claim is gone is destroyed, if its policy says so.
-fn destroy(key: &ObjectKey, caches: &Caches, ctx: &mut Ctx<'_>) -> Plan {
+/// Deletes a released volume of this provisioner if its reclaim policy is `Delete`.
+fn delete_released(key: &ObjectKey, caches: &Caches, ctx: &mut Ctx<'_>) -> Plan {
     let Some(volume) = caches.get::<PersistentVolume>("", &key.name) else { return Plan::none() };
     let phase = volume.status.as_ref().and_then(|status| status.phase.as_deref());
     let policy = volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
     let is_ours = volume.metadata.annotation(PROVISIONED_BY) == Some(driver::NAME);
-    let is_going = volume.metadata.deletion_timestamp.is_some();
-    if phase != Some("Released") || policy != Some("Delete") || !is_ours || is_going {
+    let is_terminating = volume.metadata.deletion_timestamp.is_some();
+    if phase != Some("Released") || policy != Some("Delete") || !is_ours || is_terminating {
         return Plan::none();
     }
     ctx.record("destroy disk", key.path(), "its claim is gone and its policy is Delete");

@@ -249,7 +249,7 @@ pub fn paint_yaml(text: &str, theme: Theme) -> Vec<Vec<Piece>> {
     let plain = theme.style(Meaning::Text);
     let style = |class: yaml::Class| match class {
         yaml::Class::Key => theme.style(Meaning::Accent).remove_modifier(Modifier::BOLD),
-        yaml::Class::Number | yaml::Class::Word => theme.style(Meaning::Warning),
+        yaml::Class::Number | yaml::Class::Keyword => theme.style(Meaning::Warning),
         yaml::Class::String => theme.style(Meaning::Good),
         yaml::Class::Anchor => theme.style(Meaning::Key),
         yaml::Class::Comment | yaml::Class::Punctuation => theme.style(Meaning::Muted),

@@ -1,24 +1,24 @@
 //! Describes a signal and its effect in the user's language.
 
-use podlab_session::{Fate, Sender, SignalFate};
+use podlab_session::{SignalOutcome, SignalRecord, SignalSender};
 
 use super::locale::Locale;
 
 /// Describes a signal: `SIGTERM from outside to PID 1 (sh run.sh): its handler runs`.
 #[must_use]
-pub fn describe(locale: &Locale, fate: &SignalFate) -> String {
+pub fn describe(locale: &Locale, fate: &SignalRecord) -> String {
     let sender = match fate.sender {
-        Sender::Outside => locale.text("fate-from-outside"),
-        Sender::Kernel => locale.text("fate-from-kernel"),
-        Sender::Process(pid) => locale.with("fate-from-process", &[("pid", pid.to_string().into())]),
+        SignalSender::Runtime => locale.text("fate-from-outside"),
+        SignalSender::Kernel => locale.text("fate-from-kernel"),
+        SignalSender::Process(pid) => locale.with("fate-from-process", &[("pid", pid.to_string().into())]),
     };
-    let outcome = match &fate.fate {
-        Fate::Handled => locale.text("fate-handled"),
-        Fate::WaitsForCommand { command } => locale.with("fate-waits", &[("command", (**command).into())]),
-        Fate::IgnoredByPidOne => locale.text("fate-lost"),
-        Fate::Ignored => locale.text("fate-ignored"),
-        Fate::Terminated => locale.text("fate-ends"),
-        Fate::NoEffect => locale.text("fate-no-effect"),
+    let outcome = match &fate.outcome {
+        SignalOutcome::Handled => locale.text("fate-handled"),
+        SignalOutcome::WaitsForCommand { command } => locale.with("fate-waits", &[("command", (**command).into())]),
+        SignalOutcome::IgnoredByPidOne => locale.text("fate-lost"),
+        SignalOutcome::Ignored => locale.text("fate-ignored"),
+        SignalOutcome::Terminated => locale.text("fate-ends"),
+        SignalOutcome::NoEffect => locale.text("fate-no-effect"),
     };
     let values = [
         ("signal", fate.signal.to_string().into()),

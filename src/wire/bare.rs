@@ -1,4 +1,4 @@
-//! A cluster without a story: so many nodes of one make, or the machines that a file lists.
+//! A bare cluster without a scenario: a number of identical nodes, or the nodes listed in a cluster file.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,25 +10,24 @@ use podlab_cluster::{Addon, ClusterSpec, KubeletConfiguration, NodePool};
 use podlab_model::yaml;
 use podlab_scenario::{LoadError, Scenario, decode, load};
 
-/// A file of nodes: `nodes: [{name: node, count: 2, cpu: "4", memory: 8Gi, pods: 110, labels: {zone: a}, taints: [k=v:NoSchedule]}]`.
+/// A cluster file: `nodes: [{name: node, count: 2, cpu: "4", memory: 8Gi, pods: 110, labels: {zone: a}, taints:
+/// [k=v:NoSchedule]}]`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ClusterFile {
-    /// The nodes.
     pub nodes: Vec<NodeLine>,
-    /// What is installed beside Kubernetes: `[metrics-server]`.
+    /// Add-ons to install: `[metrics-server]`.
     #[serde(default)]
     pub addons: Vec<Addon>,
 }
 
-/// Nodes of one make.
+/// A group of identical nodes.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NodeLine {
     /// With a count, the nodes are NAME-1 to NAME-N; without, there is one and this is its name.
     #[serde(default = "default_name")]
     pub name: String,
-    /// How many.
     pub count: Option<u32>,
     /// Processors, 4 when absent.
     pub cpu: Option<Value>,
@@ -36,28 +35,26 @@ pub struct NodeLine {
     pub memory: Option<Value>,
     /// Pods, 110 when absent.
     pub pods: Option<Value>,
-    /// Labels beside those every node has.
+    /// In addition to the standard node labels.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
     /// `key=value:Effect` or `key:Effect`.
     #[serde(default)]
     pub taints: Vec<String>,
-    /// Images on their disks from the start, [`IMAGES`] when absent.
+    /// Pre-pulled images; [`DEFAULT_IMAGES`] when absent.
     pub images: Option<Vec<String>>,
     /// How their kubelets are set up, as in `/var/lib/kubelet/config.yaml`.
     pub kubelet: Option<KubeletConfiguration>,
 }
 
-/// What the nodes of a cluster without a story have on their disks: a shell to try things with, without waiting for a registry.
-pub const IMAGES: [&str; 1] = ["busybox:1.36"];
+/// Pre-pulled on the nodes of a bare cluster, so that a shell is available without waiting for a registry.
+pub const DEFAULT_IMAGES: [&str; 1] = ["busybox:1.36"];
 
-/// A file of nodes that cannot be read.
 #[derive(Debug, thiserror::Error)]
 pub enum ClusterFileError {
-    /// It is no YAML.
     #[error("{0}")]
     Yaml(String),
-    /// It does not say what it should.
+    /// The YAML does not match the file format.
     #[error("{0}\n  a file of nodes is like `nodes: [{{name: node, count: 3, cpu: \"4\", memory: 8Gi}}]`")]
     Content(LoadError),
     /// Such a cluster cannot be built.
@@ -69,10 +66,7 @@ fn default_name() -> String {
     "node".to_owned()
 }
 
-/// Reads a file of nodes.
-///
-/// # Errors
-/// What is wrong with it, and where.
+/// Parses a cluster file.
 pub fn read(file: &str, text: &str) -> Result<(Vec<NodePool>, Vec<Addon>), ClusterFileError> {
     let documents = yaml::read(file, text).map_err(|error| ClusterFileError::Yaml(error.to_string()))?;
     let Some(document) = documents.first() else { return Ok(Default::default()) };
@@ -95,15 +89,12 @@ impl NodeLine {
         pool.kubelet.clone_from(&self.kubelet);
         pool.labels.clone_from(&self.labels);
         pool.taints.clone_from(&self.taints);
-        pool.images = self.images.clone().unwrap_or_else(|| IMAGES.map(str::to_owned).to_vec());
+        pool.images = self.images.clone().unwrap_or_else(|| DEFAULT_IMAGES.map(str::to_owned).to_vec());
         pool
     }
 }
 
-/// A scenario that is nothing but a cluster.
-///
-/// # Errors
-/// When no such cluster can be built.
+/// Wraps a cluster in a scenario without steps. Fails if the cluster is invalid.
 pub fn scenario(cluster: &ClusterSpec) -> Result<Scenario, ClusterFileError> {
     let text = json!({
         "apiVersion": "podlab.dev/v1",
@@ -112,7 +103,7 @@ pub fn scenario(cluster: &ClusterSpec) -> Result<Scenario, ClusterFileError> {
         "spec": {"title": {"en": "Cluster"}, "settle": "0s", "cluster": cluster, "steps": [], "solutions": []}
     });
     let mut scenario = load("cluster", &text.to_string())?;
-    // What the format does not say, the spec keeps.
+    // Restore the parts of the spec that the scenario format does not carry.
     Arc::make_mut(&mut scenario.file).spec.cluster.clone_from(cluster);
     Ok(scenario)
 }
@@ -134,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_it_is_told_with_its_place() {
+    fn errors_report_their_position() {
         let error = read("cluster.yaml", "nodes: [{name: a, cores: 2}]").unwrap_err().to_string();
         assert!(error.starts_with("cluster.yaml:1:19: "), "{error}");
         assert!(error.contains("unknown field `cores`"), "{error}");

@@ -1,4 +1,4 @@
-//! What comes with a request: JSON, YAML, protobuf or a patch, as the body that the API server takes.
+//! Decoding of request bodies (JSON, YAML, protobuf, patches) for the API server.
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/{create,update,patch,delete}.go`.
 
@@ -8,95 +8,91 @@ use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, DeleteOptions, ExecOptions, PatchType, Reason, Status, Subresource, Verb, WriteOptions};
 use podlab_model::json_read::{self, Parsed};
-use podlab_model::{json_fault, yaml};
+use podlab_model::{json_error, yaml};
 
 use super::query::{Query, propagation};
 
-/// The most that a request may carry. Source: `--max-request-body-bytes`' default, 3 MiB.
+/// The request body limit. Source: the default of `--max-request-body-bytes`, 3 MiB.
 pub const BYTES_MAX: usize = 3 * 1024 * 1024;
-/// Patches that a server takes, as the refusal of others lists them.
+/// The accepted patch media types, as listed in the 415 response.
 const PATCH_TYPES: &str = "application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, \
                            application/apply-patch+yaml, application/apply-patch+cbor";
 
-/// What came with a request.
 #[derive(Clone, Debug, Default)]
-pub struct Given {
-    /// As the API server takes it.
+pub struct DecodedBody {
     pub body: Body,
-    /// The fields that stood twice in the text.
+    /// Paths of duplicate fields.
     pub duplicates: Vec<Arc<str>>,
 }
 
-impl From<Body> for Given {
+impl From<Body> for DecodedBody {
     fn from(body: Body) -> Self {
         Self { body, duplicates: Vec::new() }
     }
 }
 
-/// The body of a request.
+/// Decodes the body according to verb and subresource.
 ///
 /// # Errors
-/// 400 for what cannot be read, 415 for what is in no known notation.
+/// 400 for a malformed body, 415 for an unsupported media type.
 pub fn read(
     verb: Verb,
-    part: Subresource,
+    subresource: Subresource,
     query: &Query,
     content_type: &str,
     bytes: &[u8],
-) -> Result<Given, Box<Status>> {
-    let body = match (verb, part) {
+) -> Result<DecodedBody, Box<Status>> {
+    let body = match (verb, subresource) {
         (_, Subresource::Log) => Body::Log(query.log_options()?),
-        (_, Subresource::Exec) => Body::Exec(exec(query)?),
+        (_, Subresource::Exec) => Body::Exec(exec_options(query)?),
         (_, Subresource::Attach) => Body::Attach(query.exec_options()),
         (_, Subresource::PortForward) => Body::PortForward,
         (Verb::Get | Verb::List | Verb::Watch, _) => Body::None,
-        (Verb::Delete | Verb::DeleteCollection, _) => deletion(query, content_type, bytes)?,
+        (Verb::Delete | Verb::DeleteCollection, _) => delete_body(query, content_type, bytes)?,
         (Verb::Patch, _) => patch(content_type, bytes)?,
-        (_, Subresource::Scale) => scale(&value(content_type, bytes)?)?,
-        (Verb::Create, Subresource::Binding) => binding(&value(content_type, bytes)?),
+        (_, Subresource::Scale) => scale(&parse_value(content_type, bytes)?)?,
+        (Verb::Create, Subresource::Binding) => binding(&parse_value(content_type, bytes)?),
         (Verb::Create, Subresource::Eviction) => {
-            let value = value(content_type, bytes)?;
+            let value = parse_value(content_type, bytes)?;
             Body::Delete(value.get("deleteOptions").map(delete_options).unwrap_or_default())
         }
         _ => {
-            let Parsed { value, duplicates } = document(content_type, bytes)?;
+            let Parsed { value, duplicates } = parse_document(content_type, bytes)?;
             let duplicates = duplicates.into_iter().map(Arc::from).collect();
-            return Ok(Given { body: Body::Manifest(value), duplicates });
+            return Ok(DecodedBody { body: Body::Manifest(value), duplicates });
         }
     };
     Ok(body.into())
 }
 
-fn value(content_type: &str, bytes: &[u8]) -> Result<Value, Box<Status>> {
-    document(content_type, bytes).map(|parsed| parsed.value)
+fn parse_value(content_type: &str, bytes: &[u8]) -> Result<Value, Box<Status>> {
+    parse_document(content_type, bytes).map(|parsed| parsed.value)
 }
 
-/// Which command. Source: `pkg/registry/core/pod/rest/subresources.go` and `kubelet/pkg/cri/streaming/remotecommand` ask for a
-/// command and for at least one stream.
-fn exec(query: &Query) -> Result<ExecOptions, Box<Status>> {
+/// Requires a command and at least one stream. Source: `pkg/registry/core/pod/rest/subresources.go`,
+/// `kubelet/pkg/cri/streaming/remotecommand`.
+fn exec_options(query: &Query) -> Result<ExecOptions, Box<Status>> {
     let options = query.exec_options();
-    let refused = |message: &str| Err(Box::new(Status::bad_request(message)));
+    let reject = |message: &str| Err(Box::new(Status::bad_request(message)));
     if options.command.is_empty() {
-        return refused("you must specify at least one command for the container");
+        return reject("you must specify at least one command for the container");
     }
     if !["stdin", "stdout", "stderr"].iter().any(|stream| query.is_true(stream)) {
-        return refused("you must specify at least 1 of stdin, stdout, stderr");
+        return reject("you must specify at least 1 of stdin, stdout, stderr");
     }
     Ok(options)
 }
 
-/// A document in whichever notation.
-///
-/// # Errors
-/// As [`read`].
-pub fn document(content_type: &str, bytes: &[u8]) -> Result<Parsed, Box<Status>> {
-    let bare = content_type.split(';').next().unwrap_or_default().trim();
-    match bare {
+/// Parses JSON, YAML or protobuf according to the content type. Fails like [`read`].
+pub fn parse_document(content_type: &str, bytes: &[u8]) -> Result<Parsed, Box<Status>> {
+    let media_type = content_type.split(';').next().unwrap_or_default().trim();
+    match media_type {
         "" | "application/json" => json(bytes),
         "application/yaml" => yaml(bytes).map(|value| Parsed { value, ..Parsed::default() }),
         "application/vnd.kubernetes.protobuf" => {
-            let told = |error| Box::new(Status::bad_request(format!("the body of the request is no object: {error}")));
-            super::protobuf::decode(bytes).map(|value| Parsed { value, ..Parsed::default() }).map_err(told)
+            let bad_request =
+                |error| Box::new(Status::bad_request(format!("the body of the request is no object: {error}")));
+            super::protobuf::decode(bytes).map(|value| Parsed { value, ..Parsed::default() }).map_err(bad_request)
         }
         other => {
             let message = format!(
@@ -125,8 +121,8 @@ fn yaml(bytes: &[u8]) -> Result<Value, Box<Status>> {
 }
 
 fn patch(content_type: &str, bytes: &[u8]) -> Result<Body, Box<Status>> {
-    let bare = content_type.split(';').next().unwrap_or_default().trim();
-    let (type_, value) = match bare {
+    let media_type = content_type.split(';').next().unwrap_or_default().trim();
+    let (type_, value) = match media_type {
         "application/json-patch+json" => (PatchType::Json, patch_json(bytes, "error decoding patch: ")?),
         "application/merge-patch+json" => (PatchType::Merge, patch_json(bytes, "error decoding patch: ")?),
         "application/strategic-merge-patch+json" => (PatchType::Strategic, patch_json(bytes, "")?),
@@ -144,23 +140,23 @@ fn patch(content_type: &str, bytes: &[u8]) -> Result<Body, Box<Status>> {
 fn patch_json(bytes: &[u8], prefix: &str) -> Result<Value, Box<Status>> {
     let text = String::from_utf8_lossy(bytes);
     serde_json::from_str(&text).map_err(|error| {
-        let fault = json_fault::of(&text, &error).1;
-        Box::new(Status::bad_request(format!("{prefix}{fault}")))
+        let message = json_error::describe(&text, &error).1;
+        Box::new(Status::bad_request(format!("{prefix}{message}")))
     })
 }
 
-fn deletion(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, Box<Status>> {
-    // A body says everything; the query counts only without one.
+fn delete_body(query: &Query, content_type: &str, bytes: &[u8]) -> Result<Body, Box<Status>> {
+    // The query parameters apply only if there is no body.
     if bytes.is_empty() {
-        query.check_write(Verb::Delete)?;
+        query.validate_write_options(Verb::Delete)?;
         return Ok(Body::Delete(query.delete_options()?));
     }
-    let value = value(content_type, bytes)?;
-    let words = value["dryRun"].as_array().into_iter().flatten();
+    let value = parse_value(content_type, bytes)?;
+    let dry_run_values = value["dryRun"].as_array().into_iter().flatten();
     let options = WriteOptions {
-        dry_run: words.filter_map(Value::as_str).collect(),
+        dry_run: dry_run_values.filter_map(Value::as_str).collect(),
         propagation: value["propagationPolicy"].as_str(),
-        says_orphan: value["orphanDependents"].is_boolean(),
+        has_orphan_dependents: value["orphanDependents"].is_boolean(),
         ..WriteOptions::default()
     };
     options.check(Verb::Delete)?;
@@ -182,14 +178,14 @@ fn delete_options(value: &Value) -> DeleteOptions {
 /// Whether the body of a deletion asks for a dry run; `None` without a body.
 #[must_use]
 pub fn is_dry_run(content_type: &str, bytes: &[u8]) -> Option<bool> {
-    let asks = |value: Value| value["dryRun"].as_array().is_some_and(|all| !all.is_empty());
-    (!bytes.is_empty()).then(|| value(content_type, bytes).is_ok_and(asks))
+    let has_dry_run = |value: Value| value["dryRun"].as_array().is_some_and(|all| !all.is_empty());
+    (!bytes.is_empty()).then(|| parse_value(content_type, bytes).is_ok_and(has_dry_run))
 }
 
 fn scale(value: &Value) -> Result<Body, Box<Status>> {
     let replicas = value["spec"]["replicas"].as_i64().unwrap_or(0);
     let revision = &value["metadata"]["resourceVersion"];
-    // One that knows what it is based on may come too late.
+    // With a resourceVersion the update is conditional and may conflict.
     if revision.as_str().is_some_and(|revision| !revision.is_empty()) {
         let scale = json!({"metadata": {"resourceVersion": revision}, "spec": {"replicas": replicas}});
         return Ok(Body::Patch(PatchType::Merge, scale));

@@ -1,5 +1,5 @@
-//! `componentstatuses`: how the scheduler, the controller manager and etcd beside the answering API server are. They are asked, not
-//! stored.
+//! `componentstatuses`: the health of the scheduler, controller manager and etcd on the responding API server's node. They are
+//! probed on request, not stored.
 //!
 //! Source: `pkg/registry/core/componentstatus/rest.go`, `pkg/printers/internalversion/printers.go`, `printComponentStatus`.
 
@@ -11,33 +11,32 @@ use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::{Credentials, Reason, Status};
 use podlab_cluster::{Cluster, ComponentName};
 
-use super::accept::{Accept, Shape};
-use super::gate::Door;
+use super::accept::{Accept, Representation};
 use super::path::ResourcePath;
 use super::reply;
+use super::session_channel::SessionSender;
 
 const DEPRECATED: &str = "299 - \"v1 ComponentStatus is deprecated in v1.19+\"";
 
-/// Whether a path is about them.
 #[must_use]
-pub fn is_meant(target: &ResourcePath) -> bool {
+pub fn matches_path(target: &ResourcePath) -> bool {
     (target.group.as_str(), target.version.as_str(), target.resource.as_str()) == ("", "v1", "componentstatuses")
         && target.subresource.is_empty()
 }
 
-/// How one component is.
+/// The health of one component.
 struct Condition {
     name: &'static str,
     is_healthy: bool,
     message: String,
 }
 
-/// Answers a request about them; `None` when nobody runs the cluster any more.
+/// Returns `None` if the session has ended.
 ///
 /// # Errors
-/// 401 and 403; 405 for other methods; 500 for a component that there is none.
-pub async fn answer(
-    door: &Door,
+/// 401 and 403; 405 for methods other than GET and HEAD; 500 for an unknown component.
+pub async fn handle(
+    sender: &SessionSender,
     credentials: Credentials,
     target: &ResourcePath,
     method: &Method,
@@ -48,10 +47,10 @@ pub async fn answer(
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
     }
     let name = target.name.clone();
-    let look = move |cluster: &Cluster| {
+    let read_cluster = move |cluster: &Cluster| {
         let verb = if name.is_empty() { "list" } else { "get" };
-        let asked = Attributes::resource(&credentials.user, verb, "", "componentstatuses", &name);
-        cluster.authorize(&credentials, &asked).unwrap_or(Ok(()))?;
+        let attributes = Attributes::resource(&credentials.user, verb, "", "componentstatuses", &name);
+        cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
         let mut all = conditions(cluster);
         if name.is_empty() {
             return Ok((all, true));
@@ -60,34 +59,34 @@ pub async fn answer(
         let unknown = || Box::new(Status::new(500, Reason::Unknown, format!("Component not found: {name}")));
         if all.is_empty() { Err(unknown()) } else { Ok((all, false)) }
     };
-    let Some(found) = door.look(move |session| look(session.cluster())).await else { return Ok(None) };
+    let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else { return Ok(None) };
     let (all, is_list) = found?;
-    let mut response = reply::document(200, &value(&all, is_list, accept.shape), accept.notation, false);
-    reply::set(&mut response, "warning", DEPRECATED);
+    let mut response = reply::document(200, &render(&all, is_list, accept.representation), accept.encoding, false);
+    reply::append_header(&mut response, "warning", DEPRECATED);
     Ok(Some(response))
 }
 
-/// What the answering server hears of the components on its own machine.
+/// Probes the components on the node of the first running API server.
 fn conditions(cluster: &Cluster) -> Vec<Condition> {
-    let server = cluster.masters().iter().find(|master| master.server_runs());
+    let server = cluster.control_plane_nodes().iter().find(|node| node.is_server_running());
     let states = cluster.components();
     let is_up = |component: ComponentName| {
         states.iter().any(|one| one.component == component && server.is_some_and(|it| it.name == one.node) && one.is_up)
     };
-    let of = |name, component, port: u16, path: &str| {
+    let check = |name, component, port: u16, path: &str| {
         let is_healthy = is_up(component);
-        let refused =
+        let connection_error =
             format!("Get \"https://127.0.0.1:{port}/{path}\": dial tcp 127.0.0.1:{port}: connect: connection refused");
-        Condition { name, is_healthy, message: if is_healthy { "ok".to_owned() } else { refused } }
+        Condition { name, is_healthy, message: if is_healthy { "ok".to_owned() } else { connection_error } }
     };
     vec![
-        of("scheduler", ComponentName::KubeScheduler, 10259, "healthz"),
-        of("controller-manager", ComponentName::KubeControllerManager, 10257, "healthz"),
-        of("etcd-0", ComponentName::Etcd, 2379, "health"),
+        check("scheduler", ComponentName::KubeScheduler, 10259, "healthz"),
+        check("controller-manager", ComponentName::KubeControllerManager, 10257, "healthz"),
+        check("etcd-0", ComponentName::Etcd, 2379, "health"),
     ]
 }
 
-fn value(all: &[Condition], is_list: bool, shape: Shape) -> Value {
+fn render(all: &[Condition], is_list: bool, representation: Representation) -> Value {
     let row = |one: &Condition| {
         let status = if one.is_healthy { "Healthy" } else { "Unhealthy" };
         json!({"cells": [one.name, status, one.message, ""], "object": {"kind": "PartialObjectMetadata",
@@ -98,15 +97,15 @@ fn value(all: &[Condition], is_list: bool, shape: Shape) -> Value {
         json!({"metadata": {"name": one.name},
             "conditions": [{"type": "Healthy", "status": status, "message": one.message}]})
     };
-    let named = |mut item: Value| {
+    let with_type_meta = |mut item: Value| {
         item["kind"] = "ComponentStatus".into();
         item["apiVersion"] = "v1".into();
         item
     };
-    match (shape, all) {
-        (Shape::Table, _) => json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {},
+    match (representation, all) {
+        (Representation::Table, _) => json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": {},
             "columnDefinitions": columns(), "rows": all.iter().map(row).collect::<Vec<_>>()}),
-        (_, [only]) if !is_list => named(item(only)),
+        (_, [only]) if !is_list => with_type_meta(item(only)),
         _ => json!({"kind": "ComponentStatusList", "apiVersion": "v1", "metadata": {},
             "items": all.iter().map(item).collect::<Vec<_>>()}),
     }

@@ -1,4 +1,4 @@
-//! Documents that describe the API: versions, discovery, OpenAPI; and the kind that a path names.
+//! Routes for the version, discovery and OpenAPI documents, and resolution of a path to its kind.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
-use podlab_model::{Kind, ObjectKey, Resource as _, declared_json, metrics, schema};
+use podlab_model::{Kind, ObjectKey, Resource as _, metrics, ordered_json, schema};
 use podlab_session::Cluster;
 
 use super::discovery::{self, Catalog, Resource};
@@ -14,19 +14,16 @@ use super::openapi::{self, Documents};
 use super::path::ResourcePath;
 
 const JSON: &str = "application/json";
-/// The address that `/api` tells clients; the first master, as the cluster itself sees it.
+/// The address that `/api` advertises: the in-cluster address of the first control-plane node.
 const SERVER_ADDRESS: &str = "10.0.0.11:6443";
 
-/// A document.
 #[derive(Clone, Debug)]
 pub struct Document {
-    /// Its media type.
     pub content_type: Cow<'static, str>,
-    /// What is in it.
     pub bytes: Arc<[u8]>,
 }
 
-/// The document under a path; `None` when there is none.
+/// The version or discovery document at `path`, if any.
 #[must_use]
 pub fn find(cluster: &Cluster, path: &str, accept: &str) -> Option<Document> {
     let catalog = catalog(cluster);
@@ -46,18 +43,17 @@ pub fn find(cluster: &Cluster, path: &str, accept: &str) -> Option<Document> {
         ["apis", group, version] => (discovery::resources(&catalog, group, version)?, JSON),
         _ => return None,
     };
-    let bytes = declared_json::text(&value).into_bytes().into();
+    let bytes = ordered_json::encode(&value).into_bytes().into();
     Some(Document { content_type: content_type.into(), bytes })
 }
 
-/// The OpenAPI document under a path; `None` when there is none. The first call builds them all, which takes a moment.
-/// `custom` are the kinds that definitions declare.
+/// The OpenAPI document at `path`, if any. `custom` lists the custom kinds. The first call builds all documents and is slow.
 #[must_use]
 pub fn openapi(custom: Vec<Kind>, path: &str, accept: &str) -> Option<Document> {
     let path = path.trim_matches('/');
     let (bytes, content_type) = match path {
         "openapi/v2" if accept.contains(openapi::SWAGGER_PROTOBUF) => {
-            (Arc::clone(&openapi::swagger_protobuf().body), openapi::SWAGGER_PROTOBUF_ANSWER)
+            (Arc::clone(&openapi::swagger_protobuf().body), openapi::SWAGGER_PROTOBUF_CONTENT_TYPE)
         }
         "openapi/v2" => (Arc::clone(&openapi::swagger().body), JSON),
         "openapi/v3" => (documents(custom).index().to_string().into_bytes().into(), JSON),
@@ -77,7 +73,8 @@ fn documents(custom: Vec<Kind>) -> Cow<'static, Documents> {
     }
     let mut all = Documents::built_in().clone();
     for (api_version, kinds) in groups {
-        let resources: Vec<_> = Resource::of_kinds(&kinds).into_iter().zip(kinds.into_iter().map(schema::of)).collect();
+        let resources: Vec<_> =
+            Resource::from_kinds(&kinds).into_iter().zip(kinds.into_iter().map(schema::of)).collect();
         all = all.with(&api_version, openapi::custom(&resources));
     }
     Cow::Owned(all)
@@ -89,11 +86,11 @@ fn catalog(cluster: &Cluster) -> Cow<'static, Catalog> {
     if custom.is_empty() {
         Cow::Borrowed(Catalog::built_in())
     } else {
-        Cow::Owned(Catalog::with(Resource::of_kinds(&custom)))
+        Cow::Owned(Catalog::with_custom(Resource::from_kinds(&custom)))
     }
 }
 
-/// The kinds that definitions declare.
+/// The kinds of established CRDs and of aggregated APIs.
 #[must_use]
 pub fn custom_kinds(cluster: &Cluster) -> Vec<Kind> {
     let definitions = cluster.objects(Kind::CustomResourceDefinition);
@@ -102,20 +99,19 @@ pub fn custom_kinds(cluster: &Cluster) -> Vec<Kind> {
     declared.chain(aggregated_kinds(cluster)).collect()
 }
 
-/// The kinds of groups that others serve, as far as an APIService announces them.
+/// The kinds of aggregated APIs that have an APIService.
 fn aggregated_kinds(cluster: &Cluster) -> impl Iterator<Item = Kind> {
     let announced = cluster.object(&ObjectKey::new(Kind::APIService, "", metrics::API_SERVICE));
     announced.into_iter().flat_map(|_| metrics::kinds().iter().copied())
 }
 
-/// The kind that a path names.
 #[must_use]
-pub fn kind(cluster: &Cluster, path: &ResourcePath) -> Option<Kind> {
+pub fn resolve_kind(cluster: &Cluster, path: &ResourcePath) -> Option<Kind> {
     let is_named = |kind: &Kind| kind.plural() == path.resource;
     let built_in = Kind::all()
-        .chain(Kind::asked())
+        .chain(Kind::virtual_kinds())
         .filter(is_named)
         .find(|kind| kind.info().is_served_as(&path.group, &path.version));
-    let is_it = |kind: &Kind| (kind.info().group, kind.info().version) == (&*path.group, &*path.version);
-    built_in.or_else(|| custom_kinds(cluster).into_iter().filter(is_named).find(is_it))
+    let has_group_version = |kind: &Kind| (kind.info().group, kind.info().version) == (&*path.group, &*path.version);
+    built_in.or_else(|| custom_kinds(cluster).into_iter().filter(is_named).find(has_group_version))
 }

@@ -1,4 +1,4 @@
-//! How the connections of a port-forward share one WebSocket: as streams of SPDY, or as numbered channels.
+//! Multiplexing of port-forward connections over one WebSocket: as SPDY streams or as numbered channels.
 //!
 //! Sources: `client-go/tools/portforward/tunneling_dialer.go`; `kubelet/pkg/cri/streaming/portforward/websocket.go`, where each port has
 //! a channel for data and one for errors, and the first message of each names the port.
@@ -10,50 +10,41 @@ use super::spdy::{Frame, Headers, Reader, SpdyError, Writer};
 /// Messages are no longer than this. Source: `client-go/transport/websocket/roundtripper.go`, `DataBufferSize`.
 const MESSAGE_MAX: usize = 32 * 1024;
 
-/// What a client wants.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Heard {
-    /// A connection.
+pub enum ClientEvent {
+    /// The client opened a connection.
     Opened {
-        /// The number of its data stream.
+        /// The ID of the data stream.
         stream: u32,
-        /// And of that for errors.
         error_stream: u32,
         /// The port of the Pod.
         port: u16,
         /// The client will send nothing on it.
         is_ended: bool,
     },
-    /// Bytes on a connection.
     Data {
-        /// Which one.
         stream: u32,
-        /// What.
         bytes: Vec<u8>,
         /// The client will send no more.
         is_ended: bool,
     },
-    /// A connection is broken off.
     Reset(u32),
 }
 
-/// How connections are told apart.
+/// The multiplexing protocol and its state.
 pub enum Framing {
     /// SPDY/3.1 in the WebSocket.
     Spdy {
-        /// What comes in.
         reader: Box<Reader>,
-        /// What goes out.
         writer: Writer,
         /// Error streams whose data stream has not come yet, by the request's id.
         waiting: BTreeMap<String, u32>,
     },
-    /// Channels: these ports, in this order.
+    /// A pair of channels for each of these ports, in order.
     Channels(Vec<u16>),
 }
 
 impl Framing {
-    /// SPDY/3.1, with nothing said yet.
     #[must_use]
     pub fn spdy() -> Self {
         Self::Spdy { reader: Box::default(), writer: Writer::default(), waiting: BTreeMap::new() }
@@ -65,56 +56,55 @@ impl Framing {
         matches!(self, Self::Channels(_))
     }
 
-    /// Says the first word; what it opens by that.
-    pub fn greet(&self, out: &mut Vec<Vec<u8>>) -> Vec<Heard> {
+    /// Queues the initial messages and returns the connections that are open from the start.
+    pub fn handshake(&self, out: &mut Vec<Vec<u8>>) -> Vec<ClientEvent> {
         let Self::Channels(ports) = self else { return Vec::new() };
         let mut opened = Vec::new();
         for (stream, port) in (0u8..).step_by(2).zip(ports) {
             let [low, high] = port.to_le_bytes();
             out.extend([vec![stream, low, high], vec![stream + 1, low, high]]);
             let (stream, error_stream) = (u32::from(stream), u32::from(stream) + 1);
-            opened.push(Heard::Opened { stream, error_stream, port: *port, is_ended: false });
+            opened.push(ClientEvent::Opened { stream, error_stream, port: *port, is_ended: false });
         }
         opened
     }
 
-    /// Takes a message of the client; what has to be answered at once goes to `out`.
-    ///
-    /// # Errors
-    /// When it is not in this framing.
-    pub fn hear(&mut self, bytes: &[u8], out: &mut Vec<Vec<u8>>) -> Result<Vec<Heard>, SpdyError> {
+    /// Decodes a client message; immediate protocol replies are appended to `out`.
+    pub fn decode(&mut self, bytes: &[u8], out: &mut Vec<Vec<u8>>) -> Result<Vec<ClientEvent>, SpdyError> {
         match self {
             Self::Channels(_) => Ok(match bytes {
                 [channel, bytes @ ..] if channel % 2 == 0 => {
-                    vec![Heard::Data { stream: u32::from(*channel), bytes: bytes.to_vec(), is_ended: false }]
+                    vec![ClientEvent::Data { stream: u32::from(*channel), bytes: bytes.to_vec(), is_ended: false }]
                 }
                 _ => Vec::new(),
             }),
             Self::Spdy { reader, writer, waiting } => {
-                let mut heard = Vec::new();
+                let mut events = Vec::new();
                 reader.feed(bytes);
-                while let Some(frame) = reader.take()? {
+                while let Some(frame) = reader.next_frame()? {
                     match frame {
                         Frame::Open { stream, headers, is_ended } => {
                             out.push(writer.accept(stream));
-                            heard.extend(open(waiting, stream, &headers, is_ended));
+                            events.extend(pair_streams(waiting, stream, &headers, is_ended));
                         }
-                        Frame::Data { stream, bytes, is_ended } => heard.push(Heard::Data { stream, bytes, is_ended }),
-                        Frame::Reset(stream) => heard.push(Heard::Reset(stream)),
+                        Frame::Data { stream, bytes, is_ended } => {
+                            events.push(ClientEvent::Data { stream, bytes, is_ended })
+                        }
+                        Frame::Reset(stream) => events.push(ClientEvent::Reset(stream)),
                         Frame::Ping(number) => out.push(Writer::ping(number)),
                         Frame::GoAway | Frame::Other => {}
                     }
                 }
-                Ok(heard)
+                Ok(events)
             }
         }
     }
 
-    /// Says something on a stream; `is_ended` when it is the last.
-    pub fn say(&self, stream: u32, bytes: &[u8], is_ended: bool, out: &mut Vec<Vec<u8>>) {
+    /// Appends data for a stream to `out`; `is_ended` closes the stream.
+    pub fn encode(&self, stream: u32, bytes: &[u8], is_ended: bool, out: &mut Vec<Vec<u8>>) {
         match self {
             Self::Spdy { .. } => out.push(Writer::data(stream, bytes, is_ended)),
-            // There is no word for the end of a channel.
+            // The channel protocol cannot signal the end of a stream.
             Self::Channels(_) => out.extend(bytes.chunks(MESSAGE_MAX).map(|piece| {
                 let channel = u8::try_from(stream).unwrap_or(u8::MAX);
                 [&[channel], piece].concat()
@@ -124,7 +114,12 @@ impl Framing {
 }
 
 /// Two streams with one request id make a connection: first the one for errors, then the one for data.
-fn open(waiting: &mut BTreeMap<String, u32>, stream: u32, headers: &Headers, is_ended: bool) -> Option<Heard> {
+fn pair_streams(
+    waiting: &mut BTreeMap<String, u32>,
+    stream: u32,
+    headers: &Headers,
+    is_ended: bool,
+) -> Option<ClientEvent> {
     let header = |name: &str| headers.get(name).cloned().unwrap_or_default();
     let request = header("requestid");
     match header("streamtype").as_str() {
@@ -134,7 +129,7 @@ fn open(waiting: &mut BTreeMap<String, u32>, stream: u32, headers: &Headers, is_
         }
         "data" => {
             let error_stream = waiting.remove(&request)?;
-            Some(Heard::Opened { stream, error_stream, port: header("port").parse().unwrap_or(0), is_ended })
+            Some(ClientEvent::Opened { stream, error_stream, port: header("port").parse().unwrap_or(0), is_ended })
         }
         _ => None,
     }
@@ -147,11 +142,11 @@ mod tests {
     #[test]
     fn channels_name_their_port_first() {
         let (mut framing, mut out) = (Framing::Channels(vec![80, 8080]), Vec::new());
-        let opened = framing.greet(&mut out);
-        assert_eq!(opened[1], Heard::Opened { stream: 2, error_stream: 3, port: 8080, is_ended: false });
+        let opened = framing.handshake(&mut out);
+        assert_eq!(opened[1], ClientEvent::Opened { stream: 2, error_stream: 3, port: 8080, is_ended: false });
         assert_eq!(out, [vec![0, 80, 0], vec![1, 80, 0], vec![2, 0x90, 0x1f], vec![3, 0x90, 0x1f]]);
-        let heard = framing.hear(b"\x02GET", &mut out).unwrap();
-        assert_eq!(heard, [Heard::Data { stream: 2, bytes: b"GET".to_vec(), is_ended: false }]);
-        assert_eq!(framing.hear(b"", &mut out), Ok(vec![]));
+        let events = framing.decode(b"\x02GET", &mut out).unwrap();
+        assert_eq!(events, [ClientEvent::Data { stream: 2, bytes: b"GET".to_vec(), is_ended: false }]);
+        assert_eq!(framing.decode(b"", &mut out), Ok(vec![]));
     }
 }

@@ -1,4 +1,4 @@
-//! HTTP/1.1 as bytes, for connections through a forwarded port: requests read, answers written.
+//! A minimal HTTP/1.1 request parser and response writer for forwarded ports.
 //!
 //! Source: RFC 9112. **Not modelled.** Trailers, upgrades.
 
@@ -7,30 +7,26 @@ use axum::http::StatusCode;
 use podlab_cluster::ForwardedRequest;
 use podlab_cluster::streams::HttpResponse;
 
-/// The head of a request may be so long. Source: nginx' `large_client_header_buffers`, 4 of 8 KiB.
+/// Size limit for the request line and headers. Source: nginx' `large_client_header_buffers`, 4 of 8 KiB.
 const HEAD_MAX: usize = 32 * 1024;
-/// And its body. podlab's own bound.
+/// Size limit for the body; a podlab limit.
 const BODY_MAX: usize = 8 << 20;
 
-/// What came in so far.
+/// The result of parsing the buffered input.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Parsed {
-    /// A whole request.
     Request {
-        /// The request.
         request: ForwardedRequest,
-        /// How many bytes it took.
+        /// Bytes consumed.
         length: usize,
-        /// The connection ends with the answer.
+        /// The connection closes after the response.
         closes: bool,
     },
-    /// More must come.
+    /// More input is needed.
     Incomplete,
-    /// It is none.
     NotHttp,
 }
 
-/// Reads a request.
 #[must_use]
 pub fn parse(bytes: &[u8]) -> Parsed {
     let Some(end) = bytes.windows(4).position(|four| four == b"\r\n\r\n") else {
@@ -38,8 +34,8 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     };
     let Ok(head) = std::str::from_utf8(&bytes[..end]) else { return Parsed::NotHttp };
     let mut lines = head.split("\r\n");
-    let words: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
-    let [method, path, version @ ("HTTP/1.1" | "HTTP/1.0")] = words.as_slice() else { return Parsed::NotHttp };
+    let request_line: Vec<&str> = lines.next().unwrap_or_default().split(' ').collect();
+    let [method, path, version @ ("HTTP/1.1" | "HTTP/1.0")] = request_line.as_slice() else { return Parsed::NotHttp };
     let headers: Vec<(String, String)> = lines
         .filter_map(|line| line.split_once(':'))
         .map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
@@ -52,19 +48,19 @@ pub fn parse(bytes: &[u8]) -> Parsed {
     let closes = connection == "close" || (*version == "HTTP/1.0" && connection != "keep-alive");
     let start = end + 4;
     let body = match header("transfer-encoding").as_str() {
-        "chunked" => chunked(&bytes[start..]),
+        "chunked" => decode_chunked(&bytes[start..]),
         _ => match header("content-length").parse::<usize>().unwrap_or(0) {
             length if length > BODY_MAX => return Parsed::NotHttp,
             length => bytes.get(start..start + length).map(|body| (body.to_vec(), length)),
         },
     };
     let Some((body, length)) = body else { return Parsed::Incomplete };
-    // A path that names the host as proxies are asked is a path all the same.
+    // An absolute-form target, as sent to proxies, is passed on as the path.
     let request = ForwardedRequest { method: (*method).to_owned(), path: (*path).to_owned(), headers, body };
     Parsed::Request { request, length: start + length, closes }
 }
 
-/// Whether the beginning of a line may still become the first line of a request.
+/// Whether incomplete input can still become a request.
 fn looks_like_http(bytes: &[u8]) -> bool {
     if bytes.len() > HEAD_MAX {
         return false;
@@ -77,8 +73,8 @@ fn looks_like_http(bytes: &[u8]) -> bool {
     method.len() <= 20 && method.iter().all(u8::is_ascii_uppercase)
 }
 
-/// The chunks of a body put together, and how many bytes they took; `None` until the last has come.
-fn chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
+/// Returns the body and the bytes consumed; `None` until the last chunk has arrived.
+fn decode_chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
     let mut body = Vec::new();
     let mut at = 0;
     loop {
@@ -95,7 +91,7 @@ fn chunked(bytes: &[u8]) -> Option<(Vec<u8>, usize)> {
     }
 }
 
-/// Writes an answer.
+/// Serializes a response.
 #[must_use]
 pub fn write(response: &HttpResponse, is_head: bool, closes: bool) -> Vec<u8> {
     let reason =
@@ -120,7 +116,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn requests_are_told_from_other_protocols() {
+    fn http_is_distinguished_from_other_protocols() {
         let Parsed::Request { request, length, closes } =
             parse(b"POST /a?b HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhiGET")
         else {
@@ -135,7 +131,7 @@ mod tests {
         assert_eq!(parse(b"GE"), Parsed::Incomplete);
         assert_eq!(parse(b"PING\r\n"), Parsed::NotHttp);
         assert_eq!(parse(b"*1\r\n$4\r\nPING\r\n"), Parsed::NotHttp);
-        assert_eq!(chunked(b"3\r\nabc\r\n0\r\n\r\n").unwrap().0, b"abc");
+        assert_eq!(decode_chunked(b"3\r\nabc\r\n0\r\n\r\n").unwrap().0, b"abc");
     }
 
     #[test]

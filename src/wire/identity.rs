@@ -1,5 +1,5 @@
-//! Who the server is and who may speak to it: a certificate authority of its own, the server's certificate, the client certificate
-//! and the token of the administrator. All of it is made anew for every run and never leaves this machine but in the kubeconfig.
+//! TLS and admin credentials: a private CA, the server certificate, and the administrator's client certificate and token. All
+//! are generated for each run and are exported only through the kubeconfig.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ pub const ADMIN_GROUPS: [&str; 2] = ["system:masters", "system:authenticated"];
 
 /// The credentials of one run.
 pub struct Identity {
-    /// The authority, PEM.
+    /// The CA certificate, PEM.
     pub ca: String,
     /// The administrator's certificate, PEM.
     pub client_certificate: String,
@@ -29,20 +29,15 @@ pub struct Identity {
     pub client_key: String,
     /// The administrator's token.
     pub token: String,
-    /// What the listener needs.
     pub tls: Arc<ServerConfig>,
 }
 
-/// Credentials that could not be made.
 #[derive(Debug, thiserror::Error)]
 pub enum IdentityError {
-    /// A certificate.
     #[error("cannot make a certificate: {0}")]
     Certificate(#[from] rcgen::Error),
-    /// What TLS made of it.
     #[error("cannot set TLS up: {0}")]
     Tls(String),
-    /// The system gives no random numbers.
     #[error("the system gives no random numbers: {0}")]
     Random(getrandom::Error),
 }
@@ -51,25 +46,25 @@ impl Identity {
     /// New credentials for a server that is reached at `address`.
     ///
     /// # Errors
-    /// When the system gives no random numbers.
+    /// If the system's random number generator fails.
     pub fn new(address: IpAddr) -> Result<Self, IdentityError> {
-        let ca = CertifiedIssuer::self_signed(authority(), KeyPair::generate()?)?;
+        let ca = CertifiedIssuer::self_signed(ca_params(), KeyPair::generate()?)?;
         let server_key = KeyPair::generate()?;
-        let server = server(address)?.signed_by(&server_key, &ca)?;
+        let server = server_params(address)?.signed_by(&server_key, &ca)?;
         let client_key = KeyPair::generate()?;
-        let client = client().signed_by(&client_key, &ca)?;
-        let tls = tls(ca.der().clone(), server.der().clone(), server_key.serialize_der())?;
+        let client = client_params().signed_by(&client_key, &ca)?;
+        let tls = tls_config(ca.der().clone(), server.der().clone(), server_key.serialize_der())?;
         Ok(Self {
             ca: ca.pem(),
             client_certificate: client.pem(),
             client_key: client_key.serialize_pem(),
-            token: token()?,
+            token: random_token()?,
             tls,
         })
     }
 }
 
-fn named(organisations: &[&str], name: &str) -> DistinguishedName {
+fn distinguished_name(organisations: &[&str], name: &str) -> DistinguishedName {
     let mut names = DistinguishedName::new();
     for organisation in organisations {
         names.push(DnType::OrganizationName, *organisation);
@@ -78,15 +73,15 @@ fn named(organisations: &[&str], name: &str) -> DistinguishedName {
     names
 }
 
-fn authority() -> CertificateParams {
+fn ca_params() -> CertificateParams {
     let mut params = CertificateParams::default();
-    params.distinguished_name = named(&[], "kubernetes");
+    params.distinguished_name = distinguished_name(&[], "kubernetes");
     params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::DigitalSignature];
     params
 }
 
-fn server(address: IpAddr) -> Result<CertificateParams, rcgen::Error> {
+fn server_params(address: IpAddr) -> Result<CertificateParams, rcgen::Error> {
     let names = [
         "localhost",
         "kubernetes",
@@ -99,19 +94,19 @@ fn server(address: IpAddr) -> Result<CertificateParams, rcgen::Error> {
     if address.is_loopback() || !address.is_unspecified() {
         params.subject_alt_names.push(SanType::IpAddress(address));
     }
-    params.distinguished_name = named(&[], "kube-apiserver");
+    params.distinguished_name = distinguished_name(&[], "kube-apiserver");
     params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
     Ok(params)
 }
 
-fn client() -> CertificateParams {
+fn client_params() -> CertificateParams {
     let mut params = CertificateParams::default();
-    params.distinguished_name = named(&ADMIN_GROUPS[..1], ADMIN);
+    params.distinguished_name = distinguished_name(&ADMIN_GROUPS[..1], ADMIN);
     params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
     params
 }
 
-fn tls(
+fn tls_config(
     ca: CertificateDer<'static>,
     certificate: CertificateDer<'static>,
     key: Vec<u8>,
@@ -137,7 +132,7 @@ fn tls(
 }
 
 /// 32 random bytes in hexadecimal digits.
-fn token() -> Result<String, IdentityError> {
+fn random_token() -> Result<String, IdentityError> {
     let mut bytes = [0_u8; 32];
     getrandom::fill(&mut bytes).map_err(IdentityError::Random)?;
     Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())

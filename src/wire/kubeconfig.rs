@@ -1,4 +1,4 @@
-//! The kubeconfig: how kubectl finds the server, trusts it and is known to it. Readable by its owner only, written atomically.
+//! Generation of the kubeconfig file, which is written atomically and readable only by its owner.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -29,10 +29,7 @@ pub fn text(identity: &Identity, server: &str) -> String {
     }))
 }
 
-/// Writes a kubeconfig; an existing file is replaced at once, never half.
-///
-/// # Errors
-/// When the folder cannot be made or the file not be written.
+/// Writes a kubeconfig, creating its folder and atomically replacing an existing file.
 pub fn write(path: &Path, text: &str) -> io::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     std::fs::create_dir_all(folder)?;

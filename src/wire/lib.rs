@@ -1,26 +1,23 @@
-//! The wire: the Kubernetes API over HTTPS, so that the real kubectl, k9s, helm and client libraries find a cluster.
+//! Serves the Kubernetes API over HTTPS, so that the real kubectl, k9s, helm and client libraries can use the simulated
+//! cluster.
 //!
-//! What comes in: HTTP on loopback. What goes out: requests to the session, each an input with a cause, and what they were
-//! answered. The session stays on the thread that runs it; the sockets live on threads of their own and meet it at the
-//! [`gate`] only.
+//! HTTP requests on loopback become session inputs, each with a cause, and the session's replies become responses. The session
+//! stays on its own thread; the network threads reach it only through the channel in [`session_channel`].
 //!
-//! **Invariants.** Nothing is answered without authentication. Nothing listens beyond loopback unless told so. Everything
-//! that changes the cluster goes through the journal, so that it can be rewound and replayed.
+//! **Invariants.** Every request is authenticated. The server listens only on loopback unless configured otherwise. Every
+//! change to the cluster goes through the journal, so that it can be rewound and replayed.
 //!
-//! Reading order: [`gate`], [`identity`], [`kubeconfig`], [`server`], [`handler`], [`path`], [`query`], [`body`], [`accept`],
-//! [`rendering`], [`reply`], [`upgrade`], [`console`], [`forward`], [`framing`],
-//! [`spdy`], [`http1`], [`documents`], [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
+//! Reading order: [`session_channel`], [`identity`], [`kubeconfig`], [`server`], [`handler`], [`path`], [`query`], [`body`], [`accept`],
+//! [`rendering`], [`reply`], [`upgrade`], [`remote_command`], [`port_forward`], [`framing`], [`spdy`], [`http1`],
+//! [`documents`], [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
 
 pub mod accept;
 pub mod bare;
 pub mod body;
 pub mod component_status;
-pub mod console;
 pub mod discovery;
 pub mod documents;
-pub mod forward;
 pub mod framing;
-pub mod gate;
 pub mod handler;
 pub mod health;
 pub mod http1;
@@ -30,13 +27,21 @@ pub mod lingering;
 pub mod node_proxy;
 pub mod openapi;
 pub mod path;
+pub mod port_forward;
 pub mod protobuf;
 pub mod proxy;
 pub mod query;
+pub mod remote_command;
 pub mod rendering;
 pub mod reply;
 pub mod server;
 pub mod serving;
+pub mod session_channel;
 pub mod spdy;
 pub mod upgrade;
 pub mod users;
+
+#[deprecated(note = "renamed to `session_channel`")]
+pub mod gate {
+    pub use super::session_channel::{SessionReceiver as Gate, SessionSender as Door, open};
+}

@@ -1,10 +1,10 @@
-//! Closing a connection so that its last answer arrives.
+//! Lingering close, which ensures that the client receives the last response.
 //!
-//! Whoever is refused while still sending (a body too large, no credentials) must be able to read why. Closing at once would answer
-//! what is still on its way with a reset, and a reset throws away what the client has not read yet. So the connection is closed for
-//! writing first, and what comes is read and forgotten until the client closes too.
+//! A client that is rejected while still sending (body too large, no credentials) must be able to read the error. Closing
+//! immediately would answer its in-flight data with a TCP reset, which discards what the client has not read yet. So the write
+//! side is shut down first, and input is drained until the client closes too.
 //!
-//! Source: nginx' `lingering_close`; Go's `rstAvoidanceDelay` is the same in short.
+//! Source: nginx' `lingering_close`; Go's `rstAvoidanceDelay` is a simpler equivalent.
 
 use std::io;
 use std::pin::Pin;
@@ -14,12 +14,12 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep};
 
-/// A client that sends nothing for so long has had its answer. Source: nginx' `lingering_timeout`.
-const SILENCE_MAX: Duration = Duration::from_secs(5);
-/// And nobody is listened to for longer than this. Source: nginx' `lingering_time`.
-const TIME_MAX: Duration = Duration::from_secs(30);
+/// Draining stops after this long without input. Source: nginx' `lingering_timeout`.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(5);
+/// Limit on the total draining time. Source: nginx' `lingering_time`.
+const LINGER_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// A stream that is closed in that way.
+/// A stream whose shutdown is a lingering close.
 pub struct Lingering<S> {
     stream: S,
     closing: Option<Closing>,
@@ -27,12 +27,11 @@ pub struct Lingering<S> {
 
 /// Closed for writing; the client has not closed yet.
 struct Closing {
-    silence: Pin<Box<Sleep>>,
-    end: Instant,
+    idle_timer: Pin<Box<Sleep>>,
+    deadline: Instant,
 }
 
 impl<S> Lingering<S> {
-    /// An open stream.
     pub fn new(stream: S) -> Self {
         Self { stream, closing: None }
     }
@@ -40,24 +39,24 @@ impl<S> Lingering<S> {
 
 impl Closing {
     fn start() -> Self {
-        Self { silence: Box::pin(sleep(SILENCE_MAX)), end: Instant::now() + TIME_MAX }
+        Self { idle_timer: Box::pin(sleep(IDLE_TIMEOUT)), deadline: Instant::now() + LINGER_TIME_MAX }
     }
 
-    /// Reads and forgets until there is nothing more to wait for.
+    /// Discards input until EOF, an error or a timeout.
     fn poll<S: AsyncRead + Unpin>(&mut self, stream: &mut S, context: &mut Context<'_>) -> Poll<()> {
-        let mut piece = [0; 16 * 1024];
+        let mut scratch = [0; 16 * 1024];
         loop {
-            let mut buffer = ReadBuf::new(&mut piece);
+            let mut buffer = ReadBuf::new(&mut scratch);
             match Pin::new(&mut *stream).poll_read(context, &mut buffer) {
                 Poll::Ready(Ok(())) if !buffer.filled().is_empty() => {
                     let now = Instant::now();
-                    if now >= self.end {
+                    if now >= self.deadline {
                         return Poll::Ready(());
                     }
-                    self.silence.as_mut().reset(self.end.min(now + SILENCE_MAX));
+                    self.idle_timer.as_mut().reset(self.deadline.min(now + IDLE_TIMEOUT));
                 }
                 Poll::Ready(_) => return Poll::Ready(()),
-                Poll::Pending => return self.silence.as_mut().poll(context),
+                Poll::Pending => return self.idle_timer.as_mut().poll(context),
             }
         }
     }
@@ -77,9 +76,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for Lingering<S> {
     fn poll_write_vectored(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
-        pieces: &[io::IoSlice<'_>],
+        slices: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        Pin::new(&mut self.stream).poll_write_vectored(context, pieces)
+        Pin::new(&mut self.stream).poll_write_vectored(context, slices)
     }
 
     fn is_write_vectored(&self) -> bool {

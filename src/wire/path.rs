@@ -1,10 +1,10 @@
-//! URLs of the API: `/api/v1/namespaces/default/pods/web/log` taken apart.
+//! Parsing of API paths such as `/api/v1/namespaces/default/pods/web/log`.
 //!
 //! Source: `apiserver/pkg/endpoints/request/requestinfo.go`.
 
 use podlab_apiserver::Subresource;
 
-/// What a path of the API names.
+/// The components of a resource path.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResourcePath {
     /// API group; empty for the core group.
@@ -13,22 +13,22 @@ pub struct ResourcePath {
     pub version: String,
     /// `pods`.
     pub resource: String,
-    /// Empty for all namespaces and for the cluster's own kinds.
+    /// Empty for all namespaces and for cluster-scoped kinds.
     pub namespace: String,
     /// Empty for the collection.
     pub name: String,
     /// `log`, `status`; empty for the object itself.
     pub subresource: String,
-    /// What stands behind the subresource, as `proxy` takes it.
+    /// The path after the subresource, used by `proxy`.
     pub rest: String,
-    /// Whether the path says `/watch/`, the old way to watch.
+    /// Whether the path has the legacy `/watch/` prefix.
     pub is_watch: bool,
 }
 
-/// Takes a path apart; `None` when it names no resource.
+/// `None` for a non-resource path.
 #[must_use]
 pub fn parse(path: &str) -> Option<ResourcePath> {
-    let parts: Vec<String> = path.trim_matches('/').split('/').map(decode).collect();
+    let parts: Vec<String> = path.trim_matches('/').split('/').map(percent_decode).collect();
     let parts: Vec<&str> = parts.iter().map(String::as_str).collect();
     let (group, version, mut rest) = match parts.as_slice() {
         ["api", version, rest @ ..] => ("", *version, rest),
@@ -59,7 +59,7 @@ pub fn parse(path: &str) -> Option<ResourcePath> {
     (!found.resource.is_empty()).then_some(found)
 }
 
-/// The subresource of that name; `None` when podlab has none.
+/// `None` for an unsupported subresource.
 #[must_use]
 pub fn subresource(name: &str) -> Option<Subresource> {
     Some(match name {
@@ -81,9 +81,8 @@ pub fn subresource(name: &str) -> Option<Subresource> {
     })
 }
 
-/// Percent-encoded bytes of a path segment or a query value, decoded.
 #[must_use]
-pub fn decode(text: &str) -> String {
+pub fn percent_decode(text: &str) -> String {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.bytes();
     while let Some(byte) = rest.next() {
@@ -105,7 +104,7 @@ pub fn decode(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn named(path: &str) -> String {
+    fn summarize(path: &str) -> String {
         parse(path).map_or("nothing".to_owned(), |found| {
             let ResourcePath { group, version, resource, namespace, name, subresource, .. } = found;
             format!("{group}|{version}|{resource}|{namespace}|{name}|{subresource}")
@@ -114,15 +113,15 @@ mod tests {
 
     #[test]
     fn paths_name_kinds_objects_and_their_parts() {
-        assert_eq!(named("/api/v1/pods"), "|v1|pods|||");
-        assert_eq!(named("/api/v1/namespaces"), "|v1|namespaces|||");
-        assert_eq!(named("/api/v1/namespaces/shop"), "|v1|namespaces||shop|");
-        assert_eq!(named("/api/v1/namespaces/shop/finalize"), "|v1|namespaces||shop|finalize");
-        assert_eq!(named("/api/v1/namespaces/shop/pods/web/log"), "|v1|pods|shop|web|log");
-        assert_eq!(named("/apis/apps/v1/namespaces/a/deployments/b/scale"), "apps|v1|deployments|a|b|scale");
-        assert_eq!(named("/apis/apps/v1"), "nothing");
-        assert_eq!(named("/version"), "nothing");
+        assert_eq!(summarize("/api/v1/pods"), "|v1|pods|||");
+        assert_eq!(summarize("/api/v1/namespaces"), "|v1|namespaces|||");
+        assert_eq!(summarize("/api/v1/namespaces/shop"), "|v1|namespaces||shop|");
+        assert_eq!(summarize("/api/v1/namespaces/shop/finalize"), "|v1|namespaces||shop|finalize");
+        assert_eq!(summarize("/api/v1/namespaces/shop/pods/web/log"), "|v1|pods|shop|web|log");
+        assert_eq!(summarize("/apis/apps/v1/namespaces/a/deployments/b/scale"), "apps|v1|deployments|a|b|scale");
+        assert_eq!(summarize("/apis/apps/v1"), "nothing");
+        assert_eq!(summarize("/version"), "nothing");
         assert!(parse("/api/v1/watch/pods").is_some_and(|found| found.is_watch && found.resource == "pods"));
-        assert_eq!(named("/api/v1/namespaces/a/pods/we%62"), "|v1|pods|a|web|");
+        assert_eq!(summarize("/api/v1/namespaces/a/pods/we%62"), "|v1|pods|a|web|");
     }
 }

@@ -1,4 +1,4 @@
-//! The query of a URL: `?limit=500&labelSelector=app%3Dweb`, as the options of a request.
+//! Parsing of URL query strings such as `?limit=500&labelSelector=app%3Dweb` into request options.
 //!
 //! Source: `apimachinery/pkg/apis/meta/v1/types.go`, `ListOptions`, `CreateOptions`, `PatchOptions`, `DeleteOptions`.
 
@@ -10,18 +10,17 @@ use podlab_apiserver::{
     Verb, WriteOptions,
 };
 
-use super::path::decode;
+use super::path::percent_decode;
 
 /// The parameters of a query, in order.
 #[derive(Clone, Debug, Default)]
 pub struct Query(Vec<(String, String)>);
 
 impl Query {
-    /// Takes a query apart.
     #[must_use]
     pub fn parse(text: Option<&str>) -> Self {
         let pairs = text.unwrap_or_default().split('&').filter(|pair| !pair.is_empty());
-        let read = |text: &str| decode(&text.replace('+', " "));
+        let read = |text: &str| percent_decode(&text.replace('+', " "));
         Self(pairs.map(|pair| pair.split_once('=').unwrap_or((pair, ""))).map(|(k, v)| (read(k), read(v))).collect())
     }
 
@@ -36,7 +35,7 @@ impl Query {
         self.0.iter().filter(move |(key, _)| key == name).map(|(_, value)| value.as_str())
     }
 
-    /// Whether a parameter is there and does not say no.
+    /// Whether the parameter is present with a value other than `false`, `False`, `f` or `0`.
     #[must_use]
     pub fn is_true(&self, name: &str) -> bool {
         self.get(name).is_some_and(|value| !matches!(value, "false" | "0" | "False" | "f"))
@@ -44,11 +43,11 @@ impl Query {
 
     fn number<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, Box<Status>> {
         let Some(text) = self.get(name).filter(|text| !text.is_empty()) else { return Ok(None) };
-        let refused = || {
+        let invalid = || {
             let why = format!("strconv.ParseInt: parsing \"{text}\": invalid syntax");
             Box::new(Status::bad_request(why))
         };
-        text.parse().map(Some).map_err(|_| refused())
+        text.parse().map(Some).map_err(|_| invalid())
     }
 
     fn text(&self, name: &str) -> Option<Arc<str>> {
@@ -58,11 +57,11 @@ impl Query {
     /// The options of a request.
     ///
     /// # Errors
-    /// 400 for a parameter that cannot be read, 422 for one that a write may not be told.
+    /// 400 for a malformed parameter, 422 for an invalid write option.
     pub fn options(&self, verb: Verb) -> Result<Options, Box<Status>> {
-        // What a deletion is told may stand in its body instead.
+        // Delete options may be in the body instead, so they are validated with it.
         if !matches!(verb, Verb::Delete | Verb::DeleteCollection) {
-            self.check_write(verb)?;
+            self.validate_write_options(verb)?;
         }
         let field_validation = match self.get("fieldValidation").unwrap_or_default() {
             "Ignore" => FieldValidation::Ignore,
@@ -72,7 +71,7 @@ impl Query {
         let resource_version = match self.get("resourceVersion").unwrap_or_default() {
             "" => None,
             text => Some(text.parse().map_err(|_| {
-                // Lists say it of a version, watches of a field.
+                // Only lists prefix the message; watches report just the field error.
                 let what = if verb == Verb::List { "invalid resource version: " } else { "" };
                 let why = format!(
                     "{what}resourceVersion: Invalid value: \"{text}\": strconv.ParseUint: parsing \"{text}\": invalid syntax"
@@ -105,17 +104,14 @@ impl Query {
         })
     }
 
-    /// Whether a write may be told what the query says.
-    ///
-    /// # Errors
-    /// 422.
-    pub fn check_write(&self, verb: Verb) -> Result<(), Box<Status>> {
+    /// Fails with 422 if a write option is invalid.
+    pub fn validate_write_options(&self, verb: Verb) -> Result<(), Box<Status>> {
         let options = WriteOptions {
             field_manager: self.get("fieldManager").unwrap_or_default(),
             dry_run: self.all("dryRun").collect(),
             field_validation: self.get("fieldValidation").unwrap_or_default(),
             propagation: self.get("propagationPolicy"),
-            says_orphan: self.get("orphanDependents").is_some(),
+            has_orphan_dependents: self.get("orphanDependents").is_some(),
         };
         options.check(verb)
     }
@@ -139,10 +135,7 @@ impl Query {
         }
     }
 
-    /// What the query says of a deletion; the body may say more.
-    ///
-    /// # Errors
-    /// 400 for a parameter that cannot be read.
+    /// The delete options in the query; 400 for a malformed parameter.
     pub fn delete_options(&self) -> Result<DeleteOptions, Box<Status>> {
         Ok(DeleteOptions {
             grace_period_seconds: self.number("gracePeriodSeconds")?,
@@ -151,10 +144,7 @@ impl Query {
         })
     }
 
-    /// Which lines of a log are asked for.
-    ///
-    /// # Errors
-    /// 400 for a parameter that cannot be read.
+    /// The log options in the query; 400 for a malformed parameter.
     pub fn log_options(&self) -> Result<LogOptions, Box<Status>> {
         Ok(LogOptions {
             container: self.text("container"),
@@ -168,7 +158,6 @@ impl Query {
         })
     }
 
-    /// Which command is to be run.
     #[must_use]
     pub fn exec_options(&self) -> ExecOptions {
         ExecOptions {
@@ -182,7 +171,6 @@ impl Query {
     }
 }
 
-/// A propagation policy by its name.
 #[must_use]
 pub fn propagation(name: &str) -> Option<Propagation> {
     match name {

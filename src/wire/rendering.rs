@@ -1,4 +1,4 @@
-//! Answers as JSON: objects, lists, tables, metadata only.
+//! Rendering of responses as JSON: objects, lists, tables and partial metadata.
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/response.go`, `pkg/printers/internalversion/printers.go`.
 
@@ -10,22 +10,19 @@ use podlab_model::conversion::to_served;
 use podlab_model::{Kind, Object};
 use podlab_printers::{manifest, table};
 
-use super::accept::Shape;
+use super::accept::Representation;
 
-/// What of an object a row of a table carries along. Source: `metav1.IncludeObjectPolicy`.
+/// How much of its object a table row embeds. Source: `metav1.IncludeObjectPolicy`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Include {
-    /// Nothing.
+pub enum IncludeObjectPolicy {
     None,
-    /// Its metadata.
     #[default]
     Metadata,
-    /// All of it.
     Object,
 }
 
-impl Include {
-    /// The policy of that name.
+impl IncludeObjectPolicy {
+    /// Parses the `includeObject` query parameter.
     #[must_use]
     pub fn parse(name: Option<&str>) -> Self {
         match name {
@@ -36,23 +33,20 @@ impl Include {
     }
 }
 
-/// How answers to one request are rendered.
+/// The rendering options of one request.
 #[derive(Clone, Copy, Debug)]
 pub struct Rendering {
-    /// The kind that was asked for.
     pub kind: Kind,
-    /// In which group and version.
+    /// The requested group and version.
     pub version: (&'static str, &'static str),
-    /// As what.
-    pub shape: Shape,
-    /// What rows carry along.
-    pub include: Include,
-    /// Whether the columns of a table are left out, as clients ask that have seen them.
+    pub representation: Representation,
+    pub include: IncludeObjectPolicy,
+    /// Omit `columnDefinitions`, for clients that already have them.
     pub without_headers: bool,
 }
 
 impl Rendering {
-    /// What a request was answered with.
+    /// Renders a response payload; streaming and proxied payloads give `null`.
     #[must_use]
     pub fn payload(&self, payload: &Payload, now: SimTime) -> Value {
         match payload {
@@ -66,18 +60,18 @@ impl Rendering {
     }
 
     fn object(&self, object: &Object, now: SimTime) -> Value {
-        match self.shape {
-            Shape::Object => self.shown(object),
-            Shape::Metadata => metadata_only(object),
-            Shape::Table => {
+        match self.representation {
+            Representation::Object => self.served_object(object),
+            Representation::Metadata => metadata_only(object),
+            Representation::Table => {
                 let meta = json!({"resourceVersion": object.meta().resource_version});
                 self.table(std::slice::from_ref(object), meta, !self.without_headers, now)
             }
         }
     }
 
-    /// The object as Go would write it, in the version that was asked for.
-    fn shown(&self, object: &Object) -> Value {
+    /// The object as Go would serialize it, in the requested version.
+    fn served_object(&self, object: &Object) -> Value {
         let mut value = object.to_value();
         manifest::complete(self.kind, &mut value);
         to_served(self.kind, &self.api_version(), &mut value);
@@ -99,17 +93,18 @@ impl Rendering {
         if let Some(remaining) = list.remaining {
             meta["remainingItemCount"] = json!(remaining);
         }
-        match self.shape {
-            Shape::Object => {
-                let items: Vec<Value> = list.items.iter().map(|object| without_type(self.shown(object))).collect();
+        match self.representation {
+            Representation::Object => {
+                let items: Vec<Value> =
+                    list.items.iter().map(|object| without_type_meta(self.served_object(object))).collect();
                 let kind = format!("{}List", self.kind.name());
                 json!({"kind": kind, "apiVersion": self.api_version(), "metadata": meta, "items": items})
             }
-            Shape::Metadata => {
+            Representation::Metadata => {
                 let items: Vec<Value> = list.items.iter().map(metadata_only).collect();
                 json!({"kind": "PartialObjectMetadataList", "apiVersion": "meta.k8s.io/v1", "metadata": meta, "items": items})
             }
-            Shape::Table => self.table(&list.items, meta, !self.without_headers, now),
+            Representation::Table => self.table(&list.items, meta, !self.without_headers, now),
         }
     }
 
@@ -124,33 +119,33 @@ impl Rendering {
         let mut row = Map::new();
         row.insert("cells".into(), table::cells(object, now).into());
         match self.include {
-            Include::None => {}
-            Include::Metadata => drop(row.insert("object".into(), metadata_only(object))),
-            Include::Object => drop(row.insert("object".into(), self.shown(object))),
+            IncludeObjectPolicy::None => {}
+            IncludeObjectPolicy::Metadata => drop(row.insert("object".into(), metadata_only(object))),
+            IncludeObjectPolicy::Object => drop(row.insert("object".into(), self.served_object(object))),
         }
         Value::Object(row)
     }
 
-    /// One event of a watch; only the first one of a table names the columns.
+    /// Renders a watch event. For tables, only the first event has column definitions.
     #[must_use]
     pub fn event(&self, event: &WatchEvent, is_first: bool, now: SimTime) -> Value {
         if event.kind == WatchEventKind::Bookmark {
             return json!({"type": "BOOKMARK", "object": self.bookmark(event)});
         }
-        let word = match event.kind {
+        let event_type = match event.kind {
             WatchEventKind::Added => "ADDED",
             WatchEventKind::Modified => "MODIFIED",
             _ => "DELETED",
         };
-        let object = match self.shape {
-            Shape::Table => {
+        let object = match self.representation {
+            Representation::Table => {
                 let meta = json!({"resourceVersion": event.revision.to_string()});
                 let objects = std::slice::from_ref(&event.object);
                 self.table(objects, meta, is_first && !self.without_headers, now)
             }
             _ => self.object(&event.object, now),
         };
-        json!({"type": word, "object": object})
+        json!({"type": event_type, "object": object})
     }
 
     fn bookmark(&self, event: &WatchEvent) -> Value {
@@ -158,21 +153,21 @@ impl Rendering {
         if let Some(annotations) = &event.object.meta().annotations {
             meta["annotations"] = json!(annotations);
         }
-        match self.shape {
-            Shape::Table => json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta,
+        match self.representation {
+            Representation::Table => json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta,
                 "columnDefinitions": null, "rows": []}),
-            Shape::Metadata => {
+            Representation::Metadata => {
                 json!({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": meta})
             }
-            Shape::Object => {
+            Representation::Object => {
                 json!({"kind": self.kind.name(), "apiVersion": self.api_version(), "metadata": meta})
             }
         }
     }
 }
 
-/// Items of a list do not repeat what the list says.
-fn without_type(mut value: Value) -> Value {
+/// List items omit `apiVersion` and `kind`.
+fn without_type_meta(mut value: Value) -> Value {
     if let Value::Object(fields) = &mut value {
         fields.remove("apiVersion");
         fields.remove("kind");

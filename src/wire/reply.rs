@@ -1,4 +1,4 @@
-//! What goes back: a document, a Status, a stream of events or of log lines.
+//! Construction of HTTP responses: documents, `Status` errors, watch streams and log streams.
 
 use std::io::Write;
 use std::sync::Arc;
@@ -12,60 +12,56 @@ use serde_json::Value;
 
 use podlab_apiserver::{Outcome, Payload, Status, Verb};
 use podlab_engine::SimTime;
-use podlab_model::{declared_json, yaml};
+use podlab_model::{ordered_json, yaml};
 use podlab_session::CallAnswer;
 
-use super::accept::{Accept, Notation};
-use super::gate::Call;
+use super::accept::{Accept, Encoding};
 use super::rendering::Rendering;
+use super::session_channel::Call;
 
-/// Smaller answers are not worth compressing. Source: `apiserver/pkg/endpoints/handlers/responsewriters/writers.go`,
+/// Smaller responses are not compressed. Source: `apiserver/pkg/endpoints/handlers/responsewriters/writers.go`,
 /// `defaultGzipThresholdBytes`.
 const GZIP_MIN: usize = 128 * 1024;
 
-/// How one request wants to be answered.
+/// The properties of a request that determine the form of its response.
 #[derive(Clone, Copy, Debug)]
-pub struct Manner {
-    /// Notation and shape.
+pub struct ResponseOptions {
     pub accept: Accept,
-    /// How objects are rendered.
     pub rendering: Rendering,
-    /// Whether the client takes compressed answers.
-    pub takes_gzip: bool,
-    /// What was asked.
+    pub accepts_gzip: bool,
     pub verb: Verb,
 }
 
-/// Sets a header; a value that no header can carry is left out.
-pub fn set(response: &mut Response<Body>, name: &'static str, value: &str) {
+/// An invalid header value is skipped.
+pub fn append_header(response: &mut Response<Body>, name: &'static str, value: &str) {
     if let Ok(value) = HeaderValue::from_str(value) {
         response.headers_mut().append(HeaderName::from_static(name), value);
     }
 }
 
-/// A document.
+/// A response with a JSON or YAML body.
 #[must_use]
-pub fn document(code: u16, value: &Value, notation: Notation, takes_gzip: bool) -> Response<Body> {
-    let bytes = match notation {
-        Notation::Json => declared_json::text(value).into_bytes(),
-        Notation::Yaml => yaml::write(value).into_bytes(),
+pub fn document(code: u16, value: &Value, encoding: Encoding, accepts_gzip: bool) -> Response<Body> {
+    let bytes = match encoding {
+        Encoding::Json => ordered_json::encode(value).into_bytes(),
+        Encoding::Yaml => yaml::write(value).into_bytes(),
     };
-    let content_type = Accept { notation, ..Accept::default() }.content_type();
-    bytes_of(code, content_type, bytes, takes_gzip)
+    let content_type = Accept { encoding, ..Accept::default() }.content_type();
+    from_bytes(code, content_type, bytes, accepts_gzip)
 }
 
-/// Bytes of a type, compressed when they are many.
+/// Large bodies are gzipped if the client accepts it.
 #[must_use]
-pub fn bytes_of(code: u16, content_type: &str, bytes: Vec<u8>, takes_gzip: bool) -> Response<Body> {
-    let packed = (takes_gzip && bytes.len() >= GZIP_MIN).then(|| gzip(&bytes)).flatten();
-    let is_packed = packed.is_some();
-    let mut response = Response::new(Body::from(packed.unwrap_or(bytes)));
+pub fn from_bytes(code: u16, content_type: &str, bytes: Vec<u8>, accepts_gzip: bool) -> Response<Body> {
+    let compressed = (accepts_gzip && bytes.len() >= GZIP_MIN).then(|| gzip(&bytes)).flatten();
+    let is_compressed = compressed.is_some();
+    let mut response = Response::new(Body::from(compressed.unwrap_or(bytes)));
     *response.status_mut() = StatusCode::from_u16(code).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    set(&mut response, "content-type", content_type);
-    set(&mut response, "cache-control", "no-cache, private");
-    if is_packed {
-        set(&mut response, "content-encoding", "gzip");
-        set(&mut response, "vary", "Accept-Encoding");
+    append_header(&mut response, "content-type", content_type);
+    append_header(&mut response, "cache-control", "no-cache, private");
+    if is_compressed {
+        append_header(&mut response, "content-encoding", "gzip");
+        append_header(&mut response, "vary", "Accept-Encoding");
     }
     response
 }
@@ -76,58 +72,58 @@ fn gzip(bytes: &[u8]) -> Option<Vec<u8>> {
     encoder.finish().ok()
 }
 
-/// A refusal.
+/// An error response, with `Warning` and `Retry-After` headers where they apply.
 #[must_use]
 pub fn status(status: &Status) -> Response<Body> {
-    let mut response = document(status.code, &status.to_value(), Notation::Json, false);
-    warn(&mut response, &status.warnings);
+    let mut response = document(status.code, &status.to_value(), Encoding::Json, false);
+    add_warnings(&mut response, &status.warnings);
     if let Some(seconds) = status.details.as_ref().and_then(|details| details.retry_after_seconds) {
-        set(&mut response, "retry-after", &seconds.to_string());
+        append_header(&mut response, "retry-after", &seconds.to_string());
     }
     response
 }
 
-/// The outcome of a request that is over.
+/// The response to a completed, non-streaming request.
 #[must_use]
-pub fn outcome(outcome: &Outcome, manner: &Manner, at: SimTime) -> Response<Body> {
-    let answer = match outcome {
-        Ok(answer) => answer,
-        Err(refusal) => return status(refusal),
+pub fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Response<Body> {
+    let api_response = match outcome {
+        Ok(api_response) => api_response,
+        Err(rejection) => return status(rejection),
     };
-    let code = match (&answer.payload, manner.verb) {
+    let code = match (&api_response.payload, options.verb) {
         (Payload::Status(status), _) => status.code,
         (_, Verb::Create) => 201,
-        _ if answer.is_new => 201,
+        _ if api_response.is_new => 201,
         _ => 200,
     };
-    let value = manner.rendering.payload(&answer.payload, at);
-    let mut response = document(code, &value, manner.accept.notation, manner.takes_gzip);
-    warn(&mut response, &answer.warnings);
+    let value = options.rendering.payload(&api_response.payload, at);
+    let mut response = document(code, &value, options.accept.encoding, options.accepts_gzip);
+    add_warnings(&mut response, &api_response.warnings);
     response
 }
 
-fn warn(response: &mut Response<Body>, warnings: &[Arc<str>]) {
+fn add_warnings(response: &mut Response<Body>, warnings: &[Arc<str>]) {
     for warning in warnings {
         let quoted = warning.replace('\\', "\\\\").replace('"', "\\\"");
-        set(response, "warning", &format!("299 - \"{quoted}\""));
+        append_header(response, "warning", &format!("299 - \"{quoted}\""));
     }
 }
 
-/// The events of a watch, one JSON document per line, until either side has enough.
+/// Streams watch events, one JSON document per line, until either side closes.
 #[must_use]
-pub fn watch(call: Call, manner: Manner) -> Response<Body> {
+pub fn watch(call: Call, options: ResponseOptions) -> Response<Body> {
     let lines = stream::unfold((call, true), move |(mut call, mut is_first)| async move {
-        let told = call.next().await?;
+        let reply = call.next().await?;
         let mut bytes = Vec::new();
-        match &told.answer {
+        match &reply.response {
             CallAnswer::Watch(events) => {
                 for event in events {
-                    line(&mut bytes, &manner.rendering.event(event, is_first, told.at));
+                    write_event_line(&mut bytes, &options.rendering.event(event, is_first, reply.at));
                     is_first = false;
                 }
             }
             CallAnswer::WatchClosed(Some(status)) => {
-                line(&mut bytes, &serde_json::json!({"type": "ERROR", "object": status.to_value()}));
+                write_event_line(&mut bytes, &serde_json::json!({"type": "ERROR", "object": status.to_value()}));
             }
             CallAnswer::WatchClosed(None) => return None,
             CallAnswer::Outcome(_) | CallAnswer::Stream(_) | CallAnswer::Forwarded { .. } => {}
@@ -135,34 +131,34 @@ pub fn watch(call: Call, manner: Manner) -> Response<Body> {
         Some((Ok::<_, std::io::Error>(Bytes::from(bytes)), (call, is_first)))
     });
     let mut response = Response::new(Body::from_stream(lines));
-    set(&mut response, "content-type", "application/json");
-    set(&mut response, "cache-control", "no-cache, private");
+    append_header(&mut response, "content-type", "application/json");
+    append_header(&mut response, "cache-control", "no-cache, private");
     response
 }
 
-fn line(bytes: &mut Vec<u8>, value: &Value) {
-    let object = declared_json::text(&value["object"]);
+fn write_event_line(bytes: &mut Vec<u8>, value: &Value) {
+    let object = ordered_json::encode(&value["object"]);
     bytes.extend(format!("{{\"type\":{},\"object\":{}}}\n", value["type"], object.trim_end()).bytes());
 }
 
-/// Log lines, as long as there are any.
+/// Streams log output, starting with `first`.
 #[must_use]
 pub fn log(first: &[u8], is_over: bool, call: Call) -> Response<Body> {
-    let begin = (!first.is_empty()).then(|| Bytes::copy_from_slice(first));
-    let lines = stream::unfold((begin, call, is_over), |(begin, mut call, is_over)| async move {
-        if let Some(bytes) = begin {
+    let initial = (!first.is_empty()).then(|| Bytes::copy_from_slice(first));
+    let lines = stream::unfold((initial, call, is_over), |(initial, mut call, is_over)| async move {
+        if let Some(bytes) = initial {
             return Some((Ok::<_, std::io::Error>(bytes), (None, call, is_over)));
         }
         if is_over {
             return None;
         }
         loop {
-            let CallAnswer::Stream(chunk) = call.next().await?.answer else { continue };
+            let CallAnswer::Stream(chunk) = call.next().await?.response else { continue };
             let is_over = chunk.exit_code.is_some();
             return Some((Ok(Bytes::copy_from_slice(&chunk.stdout)), (None, call, is_over)));
         }
     });
     let mut response = Response::new(Body::from_stream(lines));
-    set(&mut response, "content-type", "text/plain");
+    append_header(&mut response, "content-type", "text/plain");
     response
 }

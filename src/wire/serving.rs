@@ -1,4 +1,4 @@
-//! Serving: the loop that lets simulated time follow real time (or not) while requests come in.
+//! The serve loop, which advances simulated time, in real time or at full speed, and handles incoming requests.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -6,29 +6,26 @@ use std::time::{Duration, Instant};
 
 use podlab_session::Session;
 
-use super::gate::Gate;
+use super::session_channel::SessionReceiver;
 
 /// The longest sleep; a stop is noticed within it.
-const NAP_MAX: Duration = Duration::from_millis(50);
-/// No turn lets more wall time go by than this: a machine that cannot keep up runs slower, and still answers.
+const SLEEP_MAX: Duration = Duration::from_millis(50);
+/// Cap on the wall time simulated per iteration, so that a host that cannot keep up runs slower but stays responsive.
 const LAG_MAX_MICROS: u64 = 200_000;
-/// At full speed, so many signals are handled between two looks at the gate.
+/// At full speed, the number of simulation steps between checks for requests.
 const BURST: usize = 512;
 
-/// How fast time goes.
+/// The speed of simulated time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Speed {
-    /// So many times as fast as real time.
+    /// A multiple of real time.
     Times(f64),
     /// As fast as it can while a request or a watch is open; otherwise time stands still.
     Max,
 }
 
 impl Speed {
-    /// Reads `1`, `0.5`, `100` or `max`.
-    ///
-    /// # Errors
-    /// What to write instead.
+    /// Parses `1`, `0.5`, `100` or `max`. The error is a hint for the user.
     pub fn parse(text: &str) -> Result<Self, String> {
         if text == "max" {
             return Ok(Self::Max);
@@ -39,49 +36,49 @@ impl Speed {
 }
 
 /// Runs the session until `stop` is set.
-pub fn serve(session: &mut Session, gate: &mut Gate, speed: Speed, stop: &Arc<AtomicBool>) {
+pub fn serve(session: &mut Session, receiver: &mut SessionReceiver, speed: Speed, stop: &Arc<AtomicBool>) {
     match speed {
         Speed::Times(times) => {
             session.pace_mut().set_speed((times * 1_000.0) as u64);
-            follow_real_time(session, gate, stop);
+            follow_real_time(session, receiver, stop);
         }
-        Speed::Max => run_while_asked(session, gate, stop),
+        Speed::Max => run_at_max_speed(session, receiver, stop),
     }
 }
 
-fn follow_real_time(session: &mut Session, gate: &mut Gate, stop: &Arc<AtomicBool>) {
+fn follow_real_time(session: &mut Session, receiver: &mut SessionReceiver, stop: &Arc<AtomicBool>) {
     let mut last = now();
     while !stop.load(Ordering::Relaxed) {
         let catch_up = |session: &mut Session| {
             let instant = now();
-            let passed = u64::try_from(instant.duration_since(last).as_micros()).unwrap_or(u64::MAX);
+            let elapsed = u64::try_from(instant.duration_since(last).as_micros()).unwrap_or(u64::MAX);
             last = instant;
-            session.tick(passed.min(LAG_MAX_MICROS));
+            session.tick(elapsed.min(LAG_MAX_MICROS));
         };
-        let patience = until_next(session);
-        if !gate.wait(session, patience, catch_up) {
+        let timeout = until_next(session);
+        if !receiver.wait(session, timeout, catch_up) {
             return;
         }
     }
 }
 
-/// How long nothing is due.
+/// The wall time until the next simulation event, at most [`SLEEP_MAX`].
 fn until_next(session: &Session) -> Duration {
     let cluster = session.cluster();
-    let Some(next) = cluster.next_at() else { return NAP_MAX };
+    let Some(next) = cluster.next_at() else { return SLEEP_MAX };
     let micros = next.since(cluster.now()).as_micros().saturating_mul(1_000) / session.pace().speed().max(1);
-    Duration::from_micros(micros).min(NAP_MAX)
+    Duration::from_micros(micros).min(SLEEP_MAX)
 }
 
-fn run_while_asked(session: &mut Session, gate: &mut Gate, stop: &Arc<AtomicBool>) {
+fn run_at_max_speed(session: &mut Session, receiver: &mut SessionReceiver, stop: &Arc<AtomicBool>) {
     while !stop.load(Ordering::Relaxed) {
-        // A call is open in the cluster only once time has reached it.
-        if gate.has_callers() || session.cluster().has_open_calls() {
+        // The cluster sees a call only once simulated time has reached it, so check both.
+        if receiver.has_callers() || session.cluster().has_open_calls() {
             for _ in 0..BURST {
                 session.step();
             }
-            gate.pump(session);
-        } else if !gate.wait(session, NAP_MAX, |_| {}) {
+            receiver.pump(session);
+        } else if !receiver.wait(session, SLEEP_MAX, |_| {}) {
             return;
         }
     }

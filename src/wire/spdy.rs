@@ -6,14 +6,14 @@ use std::collections::BTreeMap;
 
 use flate2::{Decompress, FlushDecompress, Status as Inflated};
 
-/// A header block may become so long. podlab's own bound; kubectl's are some hundred bytes.
+/// Size limit for a decompressed header block. A podlab limit; kubectl sends a few hundred bytes.
 const HEADERS_MAX: usize = 64 * 1024;
-/// A frame may be so long: the length has 24 bits.
+/// The frame length field has 24 bits.
 const DATA_MAX: usize = 0x00ff_ffff;
 const FLAG_FIN: u8 = 1;
 
 /// The beginning of the dictionary of SPDY/3 header blocks: names, each with its length in front, then values.
-const NAMES: &[&str] = &[
+const DICTIONARY_NAMES: &[&str] = &[
     "options",
     "head",
     "post",
@@ -80,52 +80,46 @@ const NAMES: &[&str] = &[
     "keep-alive",
     "origin",
 ];
-const VALUES: &str = "100101201202205206300302303304305306307402405406407408409410411412413414415416417502504505203 Non-\
+const DICTIONARY_VALUES: &str = "100101201202205206300302303304305306307402405406407408409410411412413414415416417502504505203 Non-\
 Authoritative Information204 No Content301 Moved Permanently400 Bad Request401 Unauthorized403 Forbidden404 Not Found500 \
 Internal Server Error501 Not Implemented503 Service UnavailableJan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec 00:00:00 Mon, \
 Tue, Wed, Thu, Fri, Sat, Sun, GMTchunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,\
 text/plain,text/javascript,publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.";
 
-/// Names and values of a stream.
 pub type Headers = BTreeMap<String, String>;
 
-/// What the client says.
+/// A frame from the client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Frame {
-    /// A stream begins.
+    /// `SYN_STREAM`.
     Open {
-        /// Its number.
         stream: u32,
-        /// What it is for.
         headers: Headers,
         /// The client will send nothing on it.
         is_ended: bool,
     },
-    /// Bytes on a stream.
     Data {
-        /// Its number.
         stream: u32,
-        /// What.
         bytes: Vec<u8>,
         /// The client will send no more.
         is_ended: bool,
     },
-    /// A stream is broken off.
+    /// `RST_STREAM`.
     Reset(u32),
-    /// An answer is wanted with the same number.
+    /// Must be echoed with the same ID.
     Ping(u32),
     /// No more streams will come.
     GoAway,
-    /// Nothing that matters here: settings, windows.
+    /// Ignored frames, such as settings and window updates.
     Other,
 }
 
-/// A client that does not speak SPDY.
+/// The input is not valid SPDY.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("this is not SPDY/3.1")]
 pub struct SpdyError;
 
-/// What has come in and is not a whole frame yet.
+/// An incremental frame decoder.
 pub struct Reader {
     bytes: Vec<u8>,
     inflater: Decompress,
@@ -141,65 +135,62 @@ impl Default for Reader {
 /// The dictionary. Source: section 2.6.10.1 of the draft.
 fn dictionary() -> Vec<u8> {
     let mut bytes = Vec::new();
-    for name in NAMES {
+    for name in DICTIONARY_NAMES {
         bytes.extend((name.len() as u32).to_be_bytes());
         bytes.extend(name.as_bytes());
     }
-    bytes.extend(VALUES.as_bytes());
+    bytes.extend(DICTIONARY_VALUES.as_bytes());
     bytes
 }
 
 impl Reader {
-    /// More has come in.
+    /// Appends input to the buffer.
     pub fn feed(&mut self, bytes: &[u8]) {
         self.bytes.extend_from_slice(bytes);
     }
 
-    /// The next whole frame.
-    ///
-    /// # Errors
-    /// When what came in cannot be a frame.
-    pub fn take(&mut self) -> Result<Option<Frame>, SpdyError> {
+    /// Returns `None` until a complete frame is buffered.
+    pub fn next_frame(&mut self) -> Result<Option<Frame>, SpdyError> {
         let Some(head) = self.bytes.first_chunk::<8>().copied() else { return Ok(None) };
-        let length = number(&[0, head[5], head[6], head[7]]) as usize;
+        let length = be_u32(&[0, head[5], head[6], head[7]]) as usize;
         if self.bytes.len() < 8 + length {
             return Ok(None);
         }
         let payload: Vec<u8> = self.bytes.drain(..8 + length).skip(8).collect();
         let is_ended = head[4] & FLAG_FIN != 0;
-        let first = number(&head[..4]);
+        let first = be_u32(&head[..4]);
         if first >> 31 == 0 {
             return Ok(Some(Frame::Data { stream: first, bytes: payload, is_ended }));
         }
-        let word = |at: usize| payload.get(at..at + 4).map(number).ok_or(SpdyError);
+        let u32_at = |at: usize| payload.get(at..at + 4).map(be_u32).ok_or(SpdyError);
         Ok(Some(match first & 0xffff {
             1 => {
-                let stream = word(0)? & 0x7fff_ffff;
+                let stream = u32_at(0)? & 0x7fff_ffff;
                 let headers = self.headers(payload.get(10..).ok_or(SpdyError)?)?;
                 Frame::Open { stream, headers, is_ended }
             }
-            3 => Frame::Reset(word(0)? & 0x7fff_ffff),
-            6 => Frame::Ping(word(0)?),
+            3 => Frame::Reset(u32_at(0)? & 0x7fff_ffff),
+            6 => Frame::Ping(u32_at(0)?),
             7 => Frame::GoAway,
             _ if (first >> 16) & 0x7fff == 3 => Frame::Other,
             _ => return Err(SpdyError),
         }))
     }
 
-    /// Opens a compressed header block. All blocks of a connection are one stream of zlib with a dictionary known beforehand;
-    /// the dictionary is given to a plain inflater as a stored block in front of it.
+    /// Decompresses a header block. All blocks of a connection form one zlib stream with a preset dictionary, which is fed to a
+    /// raw inflater as a leading stored block.
     fn headers(&mut self, block: &[u8]) -> Result<Headers, SpdyError> {
         let mut block = block;
         if !self.is_primed {
             self.is_primed = true;
-            // Two bytes of zlib, four of the dictionary's sum.
+            // Skip the zlib header (2 bytes) and the dictionary checksum (4 bytes).
             block = block.get(6..).ok_or(SpdyError)?;
-            let words = dictionary();
-            let length = words.len() as u16;
+            let dictionary_bytes = dictionary();
+            let length = dictionary_bytes.len() as u16;
             let mut stored = vec![0];
             stored.extend(length.to_le_bytes());
             stored.extend((!length).to_le_bytes());
-            stored.extend(words);
+            stored.extend(dictionary_bytes);
             self.inflate(&stored)?;
         }
         let bytes = self.inflate(block)?;
@@ -208,12 +199,12 @@ impl Reader {
 
     fn inflate(&mut self, input: &[u8]) -> Result<Vec<u8>, SpdyError> {
         let mut output = Vec::with_capacity(4096);
-        let begin = self.inflater.total_in();
+        let start = self.inflater.total_in();
         loop {
-            let taken = (self.inflater.total_in() - begin) as usize;
+            let taken = (self.inflater.total_in() - start) as usize;
             let before = output.len();
             let status = self.inflater.decompress_vec(&input[taken..], &mut output, FlushDecompress::Sync);
-            let is_stuck = output.len() == before && (self.inflater.total_in() - begin) as usize == taken;
+            let is_stuck = output.len() == before && (self.inflater.total_in() - start) as usize == taken;
             match status {
                 Ok(Inflated::Ok | Inflated::BufError) if output.len() == output.capacity() => {
                     if output.len() > HEADERS_MAX {
@@ -222,7 +213,7 @@ impl Reader {
                     output.reserve(4096);
                 }
                 Ok(Inflated::StreamEnd) => return Ok(output),
-                Ok(_) if is_stuck || (self.inflater.total_in() - begin) as usize == input.len() => return Ok(output),
+                Ok(_) if is_stuck || (self.inflater.total_in() - start) as usize == input.len() => return Ok(output),
                 Ok(_) => {}
                 Err(_) => return Err(SpdyError),
             }
@@ -230,35 +221,35 @@ impl Reader {
     }
 }
 
-fn number(bytes: &[u8]) -> u32 {
+fn be_u32(bytes: &[u8]) -> u32 {
     bytes.iter().fold(0, |sum, byte| sum << 8 | u32::from(*byte))
 }
 
 fn read_headers(bytes: &[u8]) -> Option<Headers> {
-    let count = number(bytes.get(..4)?);
+    let count = be_u32(bytes.get(..4)?);
     let mut rest = &bytes[4..];
-    let mut word = || {
-        let length = number(rest.get(..4)?) as usize;
+    let mut next_string = || {
+        let length = be_u32(rest.get(..4)?) as usize;
         let text = String::from_utf8_lossy(rest.get(4..4 + length)?).into_owned();
         rest = &rest[4 + length..];
         Some(text)
     };
     let mut headers = Headers::new();
     for _ in 0..count {
-        let name = word()?;
-        headers.insert(name.to_ascii_lowercase(), word()?);
+        let name = next_string()?;
+        headers.insert(name.to_ascii_lowercase(), next_string()?);
     }
     Some(headers)
 }
 
-/// What the server says.
+/// The encoder for the server's frames.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
     has_written_headers: bool,
 }
 
 impl Writer {
-    /// A stream is accepted; no headers are needed. They go into a stored block, which every inflater can read.
+    /// A `SYN_REPLY` with an empty header list, written as a stored (uncompressed) deflate block.
     pub fn accept(&mut self, stream: u32) -> Vec<u8> {
         let mut block = Vec::new();
         if !std::mem::replace(&mut self.has_written_headers, true) {
@@ -270,14 +261,14 @@ impl Writer {
         block.extend(length.to_le_bytes());
         block.extend((!length).to_le_bytes());
         block.extend(headers);
-        // The empty block of a flush: Go's inflater hands nothing out before it.
+        // A sync flush marker: Go's inflater yields no output before it.
         block.extend([0, 0, 0, 0xff, 0xff]);
         let mut payload = stream.to_be_bytes().to_vec();
         payload.extend(block);
-        control(2, &payload)
+        control_frame(2, &payload)
     }
 
-    /// Bytes on a stream; `is_ended` when these are the last.
+    /// Data frames; `is_ended` sets FIN on the last one.
     #[must_use]
     pub fn data(stream: u32, bytes: &[u8], is_ended: bool) -> Vec<u8> {
         let mut frames = Vec::new();
@@ -294,11 +285,11 @@ impl Writer {
     /// The answer to a ping.
     #[must_use]
     pub fn ping(number: u32) -> Vec<u8> {
-        control(6, &number.to_be_bytes())
+        control_frame(6, &number.to_be_bytes())
     }
 }
 
-fn control(kind: u16, payload: &[u8]) -> Vec<u8> {
+fn control_frame(kind: u16, payload: &[u8]) -> Vec<u8> {
     let mut frame = 0x8003u16.to_be_bytes().to_vec();
     frame.extend(kind.to_be_bytes());
     frame.extend((payload.len() as u32).to_be_bytes());
@@ -310,9 +301,9 @@ fn control(kind: u16, payload: &[u8]) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    /// The sum of the dictionary as RFC 1950 counts it; every SPDY/3 implementation has this one.
+    /// The Adler-32 (RFC 1950) of the dictionary is the same in every SPDY/3 implementation.
     #[test]
-    fn the_dictionary_is_the_one_that_all_know() {
+    fn the_dictionary_has_the_standard_checksum() {
         let (a, b) = dictionary().iter().fold((1u32, 0u32), |(a, b), byte| {
             let a = (a + u32::from(*byte)) % 65_521;
             (a, (b + a) % 65_521)
@@ -321,17 +312,17 @@ mod tests {
     }
 
     #[test]
-    fn frames_come_whole_or_wait() {
+    fn partial_frames_are_buffered() {
         let mut reader = Reader::default();
         let bytes = Writer::data(5, b"hello", true);
         reader.feed(&bytes[..9]);
-        assert_eq!(reader.take(), Ok(None));
+        assert_eq!(reader.next_frame(), Ok(None));
         reader.feed(&bytes[9..]);
-        assert_eq!(reader.take(), Ok(Some(Frame::Data { stream: 5, bytes: b"hello".to_vec(), is_ended: true })));
+        assert_eq!(reader.next_frame(), Ok(Some(Frame::Data { stream: 5, bytes: b"hello".to_vec(), is_ended: true })));
         reader.feed(&Writer::ping(7));
-        assert_eq!(reader.take(), Ok(Some(Frame::Ping(7))));
+        assert_eq!(reader.next_frame(), Ok(Some(Frame::Ping(7))));
         reader.feed(b"\xff\xff\xff\xff\0\0\0\0");
-        assert_eq!(reader.take(), Err(SpdyError));
+        assert_eq!(reader.next_frame(), Err(SpdyError));
     }
 
     #[test]

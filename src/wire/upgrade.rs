@@ -1,7 +1,7 @@
-//! Connections that become something else: exec, attach and port-forward over a WebSocket.
+//! WebSocket upgrades for exec, attach and port-forward.
 //!
-//! kubectl 1.31 and later ask for a WebSocket first; when that fails they try SPDY, which podlab does not speak, and says so.
-//! Source: `client-go/tools/remotecommand/fallback.go`, `apiserver/pkg/util/proxy/streamtranslator.go`.
+//! kubectl 1.31 and later try a WebSocket first and fall back to SPDY, which podlab rejects with an explanation. Source:
+//! `client-go/tools/remotecommand/fallback.go`, `apiserver/pkg/util/proxy/streamtranslator.go`.
 
 use axum::body::Body;
 use axum::extract::FromRequestParts;
@@ -13,41 +13,44 @@ use podlab_apiserver::{Body as ApiBody, Payload, Reason, Status, StreamChunk};
 use podlab_session::CallAnswer;
 
 use super::framing::Framing;
-use super::gate::Call;
-use super::{console, forward};
+use super::session_channel::Call;
+use super::{port_forward, remote_command};
 
 /// Protocols of exec and attach, the best first. Source: `apimachinery/pkg/util/remotecommand/constants.go`.
-const CHANNELS: [&str; 2] = ["v5.channel.k8s.io", "v4.channel.k8s.io"];
+const REMOTE_COMMAND_PROTOCOLS: [&str; 2] = ["v5.channel.k8s.io", "v4.channel.k8s.io"];
 /// SPDY/3.1 in a WebSocket. Source: `apimachinery/pkg/util/portforward/constants.go`.
-const TUNNEL: &str = "SPDY/3.1+portforward.k8s.io";
+const SPDY_TUNNEL_PROTOCOL: &str = "SPDY/3.1+portforward.k8s.io";
 /// Protocols of port-forward: that of kubectl, and that of client libraries.
-const FORWARDS: [&str; 2] = [TUNNEL, "v4.channel.k8s.io"];
-/// What the kubelet refuses is told inside the connection: the API server has upgraded it before it asks the kubelet.
-const LATE: &str = "Internal error occurred: ";
+const PORT_FORWARD_PROTOCOLS: [&str; 2] = [SPDY_TUNNEL_PROTOCOL, "v4.channel.k8s.io"];
+/// Kubelet errors are sent inside the WebSocket, because the real API server upgrades the connection before it contacts the
+/// kubelet.
+const KUBELET_ERROR_PREFIX: &str = "Internal error occurred: ";
 /// Each port has two channels, and a channel's number is one byte.
 const PORTS_MAX: usize = 127;
 
-/// Answers a request for a stream: the server and the kubelet have their say first, then the connection is upgraded.
+/// Waits for the API server and the kubelet to process a streaming request, then upgrades the connection.
 ///
 /// # Errors
-/// What they refuse, or 400 for a connection that asks for no WebSocket.
-pub async fn answer(
+/// Their rejection, or 400 if the request is not a WebSocket upgrade.
+pub async fn handle(
     mut parts: Parts,
     mut call: Call,
     body: &ApiBody,
     ports: Vec<u16>,
 ) -> Result<Response<Body>, Box<Status>> {
-    let first = match opened(&mut call).await {
-        Err(refusal) if *body == ApiBody::PortForward || !refusal.message.starts_with(LATE) => return Err(refusal),
+    let first = match wait_for_stream(&mut call).await {
+        Err(rejection) if *body == ApiBody::PortForward || !rejection.message.starts_with(KUBELET_ERROR_PREFIX) => {
+            return Err(rejection);
+        }
         first => first,
     };
     let Ok(upgrade) = WebSocketUpgrade::from_request_parts(&mut parts, &()).await else {
-        return Err(first.err().unwrap_or_else(|| refused(&parts.headers)));
+        return Err(first.err().unwrap_or_else(|| websocket_required(&parts.headers)));
     };
     if *body == ApiBody::PortForward {
-        let upgrade = upgrade.protocols(FORWARDS);
+        let upgrade = upgrade.protocols(PORT_FORWARD_PROTOCOLS);
         let framing = match upgrade.selected_protocol() {
-            Some(chosen) if *chosen == TUNNEL => Framing::spdy(),
+            Some(chosen) if *chosen == SPDY_TUNNEL_PROTOCOL => Framing::spdy(),
             Some(_) if ports.is_empty() => {
                 return Err(Box::new(Status::bad_request("query parameter \"ports\" is required")));
             }
@@ -55,39 +58,38 @@ pub async fn answer(
                 return Err(Box::new(Status::bad_request(format!("more than {PORTS_MAX} ports in one request"))));
             }
             Some(_) => Framing::Channels(ports),
-            None => return Err(unknown_protocol(&parts.headers, &FORWARDS)),
+            None => return Err(unknown_protocol(&parts.headers, &PORT_FORWARD_PROTOCOLS)),
         };
-        return Ok(upgrade.on_upgrade(move |socket| forward::carry(socket, call, framing)));
+        return Ok(upgrade.on_upgrade(move |socket| port_forward::relay(socket, call, framing)));
     }
-    let upgrade = upgrade.protocols(CHANNELS);
+    let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
     if upgrade.selected_protocol().is_none() {
-        return Err(unknown_protocol(&parts.headers, &CHANNELS));
+        return Err(unknown_protocol(&parts.headers, &REMOTE_COMMAND_PROTOCOLS));
     }
-    Ok(upgrade.on_upgrade(move |socket| console::carry(socket, call, first)))
+    Ok(upgrade.on_upgrade(move |socket| remote_command::relay(socket, call, first)))
 }
 
-/// Waits until the kubelet has taken the request up.
-async fn opened(call: &mut Call) -> Result<StreamChunk, Box<Status>> {
+/// Waits until the kubelet has accepted the request.
+async fn wait_for_stream(call: &mut Call) -> Result<StreamChunk, Box<Status>> {
     let gone =
         || Box::new(Status::new(503, Reason::ServiceUnavailable, "the cluster that was asked is gone; ask again"));
-    match call.next().await.ok_or_else(gone)?.answer {
+    match call.next().await.ok_or_else(gone)?.response {
         CallAnswer::Stream(chunk) => Ok(chunk),
         CallAnswer::Outcome(Ok(response)) => match response.payload {
             Payload::Stream(chunk) => Ok(chunk),
             _ => Err(gone()),
         },
-        CallAnswer::Outcome(Err(refusal)) => Err(refusal),
+        CallAnswer::Outcome(Err(rejection)) => Err(rejection),
         _ => Err(gone()),
     }
 }
 
-/// Whether a WebSocket is asked for.
 #[must_use]
 pub fn is_websocket(headers: &HeaderMap) -> bool {
     headers.get("upgrade").is_some_and(|value| value.as_bytes().eq_ignore_ascii_case(b"websocket"))
 }
 
-fn refused(headers: &HeaderMap) -> Box<Status> {
+fn websocket_required(headers: &HeaderMap) -> Box<Status> {
     let wanted = headers.get("upgrade").and_then(|value| value.to_str().ok()).unwrap_or_default();
     let message = if wanted.is_empty() {
         "Upgrade request required".to_owned()
@@ -100,8 +102,8 @@ fn refused(headers: &HeaderMap) -> Box<Status> {
 }
 
 fn unknown_protocol(headers: &HeaderMap, known: &[&str]) -> Box<Status> {
-    let asked: Vec<&str> =
+    let offered: Vec<&str> =
         headers.get_all("sec-websocket-protocol").iter().filter_map(|value| value.to_str().ok()).collect();
-    let message = format!("unable to negotiate protocol: client supports {asked:?}, server accepts {known:?}");
+    let message = format!("unable to negotiate protocol: client supports {offered:?}, server accepts {known:?}");
     Box::new(Status::new(403, Reason::Forbidden, message))
 }

@@ -1,5 +1,5 @@
-//! Who asks, as far as the edge can tell: the certificate of the connection, the token of the run. Tokens that the edge does not know
-//! are handed on to the API server, which knows those of ServiceAccounts.
+//! Authentication by client certificate or admin token, and parsing of impersonation headers. Other bearer tokens are passed on
+//! to the API server, which verifies ServiceAccount tokens.
 //!
 //! Source: `apiserver/pkg/authentication/request/{x509,bearertoken}`, `apiserver/pkg/endpoints/filters/impersonation.go`.
 
@@ -12,38 +12,37 @@ use x509_parser::prelude::{FromDer, X509Certificate};
 use podlab_apiserver::{Credentials, Status, User};
 
 use super::identity::{ADMIN, ADMIN_GROUPS};
-use super::path::decode;
+use super::path::percent_decode;
 
-/// What headers of impersonation begin with.
-const EXTRA: &str = "impersonate-extra-";
-/// How a certificate is told from others. Source: `user.CredentialIDKey`.
-const CREDENTIAL: &str = "authentication.kubernetes.io/credential-id";
+const IMPERSONATE_EXTRA_PREFIX: &str = "impersonate-extra-";
+/// The `extra` key for a certificate's fingerprint. Source: `user.CredentialIDKey`.
+const CREDENTIAL_ID_KEY: &str = "authentication.kubernetes.io/credential-id";
 
-/// The user behind a client certificate that the authority has signed: its common name, its organisations as groups.
+/// The user of an already verified client certificate: the common name is the user name, the organisations are the groups.
 #[must_use]
-pub fn of_certificate(der: &[u8]) -> Option<User> {
+pub fn from_certificate(der: &[u8]) -> Option<User> {
     let (_, certificate) = X509Certificate::from_der(der).ok()?;
     let subject = certificate.subject();
     let name = subject.iter_common_name().next()?.as_str().ok()?;
     let mut groups: Vec<Arc<str>> =
         subject.iter_organization().filter_map(|one| one.as_str().ok()).map(Arc::from).collect();
     groups.push(User::AUTHENTICATED.into());
-    let digits: String = Sha256::digest(der).iter().map(|byte| format!("{byte:02x}")).collect();
-    let extra = [(CREDENTIAL.into(), vec![format!("X509SHA256={digits}").into()])].into();
+    let fingerprint: String = Sha256::digest(der).iter().map(|byte| format!("{byte:02x}")).collect();
+    let extra = [(CREDENTIAL_ID_KEY.into(), vec![format!("X509SHA256={fingerprint}").into()])].into();
     Some(User { name: name.into(), groups, extra, ..User::default() })
 }
 
-/// The administrator, who holds the token of the run.
+/// The user that the admin token authenticates.
 #[must_use]
 pub fn admin() -> User {
     User { name: ADMIN.into(), groups: ADMIN_GROUPS.map(Arc::from).to_vec(), ..User::default() }
 }
 
-/// Who sends a request.
+/// Extracts the credentials of a request; a client certificate takes precedence over a token.
 ///
 /// # Errors
-/// 400 when headers ask for groups and the like of nobody.
-pub fn of_request(
+/// 400 for impersonation headers without `Impersonate-User`.
+pub fn authenticate(
     headers: &HeaderMap,
     certificate: Option<&Arc<User>>,
     token: &str,
@@ -52,7 +51,7 @@ pub fn of_request(
     let bearer = text("authorization").and_then(|value| value.strip_prefix("Bearer ")).map(str::trim);
     let (user, bearer) = match (certificate, bearer) {
         (Some(user), _) => (Arc::clone(user), None),
-        (None, Some(given)) if is_same(given, token) => (Arc::new(admin()), None),
+        (None, Some(given)) if constant_time_eq(given, token) => (Arc::new(admin()), None),
         (None, given) => (Arc::default(), given.map(Arc::from)),
     };
     Ok(Credentials { user, bearer, impersonate: impersonated(headers)? })
@@ -66,8 +65,8 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
     let mut user = User { name: first("impersonate-user"), groups: texts("impersonate-group"), ..User::default() };
     user.uid = first("impersonate-uid");
     for name in headers.keys() {
-        if let Some(key) = name.as_str().strip_prefix(EXTRA) {
-            user.extra.insert(decode(key).into(), texts(name.as_str()));
+        if let Some(key) = name.as_str().strip_prefix(IMPERSONATE_EXTRA_PREFIX) {
+            user.extra.insert(percent_decode(key).into(), texts(name.as_str()));
         }
     }
     if !user.name.is_empty() {
@@ -82,7 +81,6 @@ fn impersonated(headers: &HeaderMap) -> Result<Option<Arc<User>>, Box<Status>> {
     ))))
 }
 
-/// Compares in a time that does not tell how much of it was right.
-fn is_same(one: &str, other: &str) -> bool {
+fn constant_time_eq(one: &str, other: &str) -> bool {
     one.len() == other.len() && one.bytes().zip(other.bytes()).fold(0, |differs, (a, b)| differs | (a ^ b)) == 0
 }

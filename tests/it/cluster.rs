@@ -1,4 +1,4 @@
-//! A cluster boots and runs what it is told to run.
+//! Smoke tests: a cluster boots and runs workloads.
 
 use podlab::engine::SimTime;
 
@@ -24,7 +24,7 @@ fn a_cluster_boots_and_runs_a_deployment() {
 #[test]
 #[expect(clippy::disallowed_methods, reason = "what is asked is how long it takes for real")]
 fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
-    let began = std::time::Instant::now();
+    let started = std::time::Instant::now();
     let mut cluster = cluster(1, 1, 1);
     cluster.run_until(SimTime::from_secs(25));
     let script = "trap 'echo bye; exit 3' TERM; while :; do /bin/true; done";
@@ -37,12 +37,12 @@ fn a_script_that_never_waits_costs_simulated_time_and_not_ours() {
     assert_eq!(pods.matches("1/1").count(), 2, "{pods}");
     assert_eq!(kubectl(&mut cluster, "exec polite -- echo hello"), "hello\n");
     assert_eq!(kubectl(&mut cluster, "exec deaf -- echo hello"), "hello\n");
-    let asked = cluster.now();
+    let deleted_at = cluster.now();
     kubectl(&mut cluster, "delete pod polite");
-    assert!(cluster.now().since(asked).as_secs() < 5, "its trap was not heard");
-    let asked = cluster.now();
+    assert!(cluster.now().since(deleted_at).as_secs() < 5, "its trap was not heard");
+    let deleted_at = cluster.now();
     kubectl(&mut cluster, "delete pod deaf");
-    let took = cluster.now().since(asked).as_secs();
+    let took = cluster.now().since(deleted_at).as_secs();
     assert!((29..40).contains(&took), "SIGKILL came after {took} s");
-    assert!(began.elapsed().as_secs() < 60, "two simulated minutes took {:?}", began.elapsed());
+    assert!(started.elapsed().as_secs() < 60, "two simulated minutes took {:?}", started.elapsed());
 }

@@ -1,9 +1,9 @@
-//! etcd as its own tool shows it, from its Pods on the masters: whole, and without its quorum.
+//! Tests of `etcdctl` on control-plane nodes, with and without quorum.
 
 use podlab::cluster::{ComponentName, Fault, Input};
 use podlab::engine::SimDuration;
 
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
 const FLAGS: &str = "--cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key";
 
@@ -12,11 +12,11 @@ fn its_members_answer_as_long_as_they_agree() {
     let mut cluster = cluster_with(3, 1, 1, |spec| spec.control_plane_nodes = true);
     cluster.run_until(cluster.now() + SimDuration::from_secs(30));
     let mut transcript = String::new();
-    let mut ask = |cluster: &mut podlab::cluster::Cluster, words: &str| {
-        let said = kubectl(cluster, &format!("exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} {words}"));
-        transcript += &format!("$ etcdctl {words}\n{said}");
+    let mut etcdctl = |cluster: &mut podlab::cluster::Cluster, args: &str| {
+        let output = kubectl(cluster, &format!("exec -n kube-system etcd-master-1 -- etcdctl {FLAGS} {args}"));
+        transcript += &format!("$ etcdctl {args}\n{output}");
     };
-    for words in [
+    for args in [
         "endpoint health --cluster",
         "member list -w table",
         "get /registry/namespaces --prefix --keys-only",
@@ -29,7 +29,7 @@ fn its_members_answer_as_long_as_they_agree() {
         "snapshot save /none/snap.db",
         "put /a b",
     ] {
-        ask(&mut cluster, words);
+        etcdctl(&mut cluster, args);
     }
     let status = kubectl(
         &mut cluster,
@@ -41,8 +41,8 @@ fn its_members_answer_as_long_as_they_agree() {
     insta::assert_snapshot!(transcript);
 }
 
-/// It begins to ask when the other members are gone; its log can be read when they are back.
-const WITNESS: &str = r#"
+/// Runs etcdctl while the other members are down; its log is read after they are back.
+const ETCDCTL_POD: &str = r#"
 apiVersion: v1
 kind: Pod
 metadata: {name: witness}
@@ -75,7 +75,7 @@ fn without_a_quorum_a_member_says_only_what_it_knows_itself() {
         cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
     };
     wait(&mut cluster, 30);
-    kubectl_reading(&mut cluster, "apply -f -", Some(WITNESS));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(ETCDCTL_POD));
     wait(&mut cluster, 8);
     for node in ["master-2", "master-3"] {
         cluster.submit(Input::Fault(Fault::StopComponent { component: ComponentName::Etcd, node: Some(node.into()) }));

@@ -1,4 +1,4 @@
-//! Masters die one by one: what still works, what each client sees, how it comes back.
+//! High-availability tests (control-plane nodes fail and recover), and cluster helpers shared with other tests.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,14 +9,19 @@ use podlab::engine::{Seed, SimDuration, SimTime};
 use podlab::machine::Catalogue;
 use podlab::network::LoadSpec;
 
-pub(crate) fn cluster(masters: u32, nodes: u32, seed: u64) -> Cluster {
-    cluster_with(masters, nodes, seed, |_| ())
+pub(crate) fn cluster(control_plane_count: u32, nodes: u32, seed: u64) -> Cluster {
+    cluster_with(control_plane_count, nodes, seed, |_| ())
 }
 
-/// The same, set up otherwise.
-pub(crate) fn cluster_with(masters: u32, nodes: u32, seed: u64, set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
+/// Like `cluster`, with `set_up` applied to the spec.
+pub(crate) fn cluster_with(
+    control_plane_count: u32,
+    nodes: u32,
+    seed: u64,
+    set_up: impl FnOnce(&mut ClusterSpec),
+) -> Cluster {
     let mut spec = ClusterSpec {
-        control_planes: masters,
+        control_planes: control_plane_count,
         control_plane_nodes: false,
         nodes: vec![NodePool { count: nodes, ..NodePool::default() }],
         ..ClusterSpec::default()
@@ -27,11 +32,10 @@ pub(crate) fn cluster_with(masters: u32, nodes: u32, seed: u64, set_up: impl FnO
 }
 
 pub(crate) fn kubectl(cluster: &mut Cluster, line: &str) -> String {
-    kubectl_reading(cluster, line, None)
+    kubectl_with_stdin(cluster, line, None)
 }
 
-/// The same with something on its standard input.
-pub(crate) fn kubectl_reading(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> String {
+pub(crate) fn kubectl_with_stdin(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> String {
     let number = cluster.steps() + 1;
     let files = Arc::new(BTreeMap::new());
     let stdin = stdin.map(str::to_owned);
@@ -47,8 +51,8 @@ fn wait(cluster: &mut Cluster, secs: u64) {
     cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
-/// A client inside the cluster that asks the Service `web` twenty times a second.
-fn visitors(cluster: &mut Cluster) {
+/// Starts an in-cluster client that sends 20 requests per second to the Service `web`.
+fn start_load(cluster: &mut Cluster) {
     let load = cluster.add_load(LoadSpec {
         name: "visitors".into(),
         host: "web.default".into(),
@@ -57,13 +61,13 @@ fn visitors(cluster: &mut Cluster) {
         rate: 20,
         timeout: SimDuration::from_secs(2),
         namespace: "default".into(),
-        stand: podlab::network::LoadStand::Node("node-1".into()),
+        stand: podlab::network::LoadSource::Node("node-1".into()),
         ..LoadSpec::default()
     });
     cluster.submit(Input::StartLoad { load });
 }
 
-fn running(text: &str) -> usize {
+fn count_running(text: &str) -> usize {
     text.lines().filter(|line| line.contains("1/1") && line.contains("Running")).count()
 }
 
@@ -74,8 +78,8 @@ fn two_of_three_masters_are_enough_and_one_is_not() {
     kubectl(&mut cluster, "create deployment web --image=nginx --replicas=2");
     kubectl(&mut cluster, "expose deployment web --port=80");
     wait(&mut cluster, 20);
-    assert_eq!(running(&kubectl(&mut cluster, "get pods")), 2);
-    visitors(&mut cluster);
+    assert_eq!(count_running(&kubectl(&mut cluster, "get pods")), 2);
+    start_load(&mut cluster);
 
     cluster.submit(Input::Fault(Fault::NodeDown { node: "master-1".into() }));
     wait(&mut cluster, 30);
@@ -83,7 +87,7 @@ fn two_of_three_masters_are_enough_and_one_is_not() {
     assert!(!leases.contains("master-1_"), "the survivors have taken over:\n{leases}");
     kubectl(&mut cluster, "scale deployment web --replicas=3");
     wait(&mut cluster, 20);
-    assert_eq!(running(&kubectl(&mut cluster, "get pods")), 3);
+    assert_eq!(count_running(&kubectl(&mut cluster, "get pods")), 3);
 
     cluster.submit(Input::Fault(Fault::NodeDown { node: "master-2".into() }));
     wait(&mut cluster, 20);
@@ -100,5 +104,5 @@ fn two_of_three_masters_are_enough_and_one_is_not() {
     assert_eq!(kubectl(&mut cluster, "create configmap x --from-literal=a=b"), "configmap/x created\n");
     kubectl(&mut cluster, "scale deployment web --replicas=4");
     wait(&mut cluster, 40);
-    assert_eq!(running(&kubectl(&mut cluster, "get pods")), 4);
+    assert_eq!(count_running(&kubectl(&mut cluster, "get pods")), 4);
 }

@@ -1,5 +1,4 @@
-//! Several API servers on one etcd, whose steps happen in any order: what quotas and disruption budgets promise holds in all of
-//! them.
+//! Property tests: quotas and disruption budgets hold under any interleaving of several API servers that share one etcd.
 
 use std::sync::Arc;
 
@@ -13,13 +12,13 @@ use podlab::model::{Kind, Meta, Object, Pod, Resource};
 use proptest::prelude::*;
 use serde_json::json;
 
-/// What an API server waits for etcd to do.
-enum Waits {
+/// A pending etcd request of an API server.
+enum EtcdOp {
     Write(RequestId, Txn<Stored>),
     Read(RequestId),
 }
 
-/// One server, and how much of the history its member of etcd has applied.
+/// An API server, and how much of the log its etcd member has applied.
 struct Server {
     server: ApiServer,
     view: Store<Stored>,
@@ -27,31 +26,31 @@ struct Server {
 }
 
 struct World {
-    truth: Store<Stored>,
+    committed: Store<Stored>,
     log: Vec<Txn<Stored>>,
     servers: Vec<Server>,
-    waiting: Vec<(usize, Waits)>,
+    waiting: Vec<(usize, EtcdOp)>,
     outcomes: Vec<Outcome>,
     trace: Trace,
-    /// An etcd that does not compare before it writes: what it must not be.
-    is_careless: bool,
+    /// Simulates a broken etcd that ignores the comparisons of transactions.
+    skips_compare: bool,
 }
 
 impl World {
-    fn new(begins: &Standalone, servers: usize, is_careless: bool) -> Self {
+    fn new(initial: &Standalone, servers: usize, skips_compare: bool) -> Self {
         let server = |number: usize| Server {
             server: ApiServer::new(format!("server-{number}"), Seed(7).stream(&format!("server {number}"))),
-            view: begins.store().clone(),
+            view: initial.store().clone(),
             applied: 0,
         };
         let mut world = Self {
-            truth: begins.store().clone(),
+            committed: initial.store().clone(),
             log: Vec::new(),
             servers: (0..servers).map(server).collect(),
             waiting: Vec::new(),
             outcomes: Vec::new(),
             trace: Trace::default(),
-            is_careless,
+            skips_compare,
         };
         for server in 0..servers {
             world.drive(server, |server, ctx| server.start(ctx));
@@ -69,8 +68,8 @@ impl World {
         call(server, &mut ctx);
         for effect in effects {
             match effect {
-                Effect::Propose { request, txn } => self.waiting.push((number, Waits::Write(request, txn))),
-                Effect::ReadIndex { request } => self.waiting.push((number, Waits::Read(request))),
+                Effect::Propose { request, txn } => self.waiting.push((number, EtcdOp::Write(request, txn))),
+                Effect::ReadIndex { request } => self.waiting.push((number, EtcdOp::Read(request))),
                 Effect::Respond { outcome, .. } => self.outcomes.push(outcome),
                 _ => {}
             }
@@ -83,35 +82,35 @@ impl World {
         self.drive(server, |server, ctx| server.handle(inbound, ctx));
     }
 
-    /// Something happens: one of the things that servers wait for, or a server hears of a change.
+    /// Completes one pending request, or lets a lagging server apply one log entry.
     fn step(&mut self, choice: usize) {
         let behind: Vec<_> =
             (0..self.servers.len()).filter(|&one| self.servers[one].applied < self.log.len()).collect();
         let choice = choice % (self.waiting.len() + behind.len());
         if choice >= self.waiting.len() {
             let server = behind[choice - self.waiting.len()];
-            return self.hear(server, self.servers[server].applied + 1);
+            return self.apply_log(server, self.servers[server].applied + 1);
         }
         match self.waiting.remove(choice) {
-            (server, Waits::Write(request, mut txn)) => {
-                if self.is_careless {
+            (server, EtcdOp::Write(request, mut txn)) => {
+                if self.skips_compare {
                     txn.compare.clear();
                 }
-                let result = self.truth.txn(&txn, &mut Vec::new());
+                let result = self.committed.txn(&txn, &mut Vec::new());
                 self.log.push(txn);
-                self.hear(server, self.log.len());
-                self.drive(server, |server, ctx| server.on_done(request, result, ctx));
+                self.apply_log(server, self.log.len());
+                self.drive(server, |server, ctx| server.on_txn_result(request, result, ctx));
             }
-            (server, Waits::Read(request)) => {
-                self.hear(server, self.log.len());
-                let revision = self.truth.revision();
+            (server, EtcdOp::Read(request)) => {
+                self.apply_log(server, self.log.len());
+                let revision = self.committed.revision();
                 self.drive(server, |server, ctx| server.on_read_ready(request, Ok(revision), ctx));
             }
         }
     }
 
-    /// The member of a server applies the history up to there.
-    fn hear(&mut self, number: usize, until: usize) {
+    /// Applies the log up to `until` on one server's etcd member.
+    fn apply_log(&mut self, number: usize, until: usize) {
         while self.servers[number].applied < until {
             let server = &mut self.servers[number];
             let mut events: Vec<Event<Stored>> = Vec::new();
@@ -122,17 +121,17 @@ impl World {
         }
     }
 
-    fn run(&mut self, choices: &[usize], mut holds: impl FnMut(&Self)) {
+    fn run(&mut self, choices: &[usize], mut observe: impl FnMut(&Self)) {
         let mut choices = choices.iter().copied().cycle();
         while !self.waiting.is_empty() {
             self.step(choices.next().unwrap_or(0));
-            holds(self);
+            observe(self);
         }
     }
 
     fn pods(&self) -> Vec<Arc<Pod>> {
         let range = podlab::etcd::KeyRange::prefix("/registry/pods/");
-        self.truth.iter(&range).filter_map(|entry| Pod::of(&Stored::of(entry)?).cloned()).collect()
+        self.committed.iter(&range).filter_map(|entry| Pod::of(&Stored::read(entry)?).cloned()).collect()
     }
 }
 
@@ -148,60 +147,61 @@ fn put_status(cluster: &mut Standalone, object: Object) {
     cluster.call(request.body(Body::StatusOf(object))).unwrap();
 }
 
-fn of(kind: Kind, manifest: serde_json::Value) -> Object {
+fn object_from(kind: Kind, manifest: serde_json::Value) -> Object {
     Object::from_value(kind, manifest, &mut Vec::new()).unwrap()
 }
 
-/// How many of `count` Pods a quota of 3 Pods and so much CPU lets in, sent to three servers at once.
-fn creations(count: usize, milli: usize, choices: &[usize], is_careless: bool) -> (usize, usize) {
-    let mut begins = Standalone::new(SimTime::from_secs(10));
+/// Creates `count` Pods through three servers at once, under a quota of 3 Pods and `milli` millicores. Returns how many were
+/// admitted and how many the quota allows.
+fn race_creations(count: usize, milli: usize, choices: &[usize], skips_compare: bool) -> (usize, usize) {
+    let mut initial = Standalone::new(SimTime::from_secs(10));
     let hard = json!({"pods": "3", "requests.cpu": format!("{milli}m")});
     let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": "default"},
         "spec": {"hard": hard}, "status": {"hard": hard, "used": {"pods": "0", "requests.cpu": "0"}}});
-    begins.create(of(Kind::ResourceQuota, quota.clone()));
-    put_status(&mut begins, of(Kind::ResourceQuota, quota));
-    let mut world = World::new(&begins, 3, is_careless);
+    initial.create(object_from(Kind::ResourceQuota, quota.clone()));
+    put_status(&mut initial, object_from(Kind::ResourceQuota, quota));
+    let mut world = World::new(&initial, 3, skips_compare);
     for number in 0..count {
         let request = Standalone::request(Verb::Create, Kind::Pod, "default", "");
         world.send(number % 3, number as u64, request.body(Body::Object(pod(&format!("web-{number}")))));
     }
-    let mut most = 0;
-    world.run(choices, |world| most = most.max(world.pods().len()));
-    let answered = world.outcomes.iter().filter(|outcome| outcome.is_ok()).count();
+    let mut peak = 0;
+    world.run(choices, |world| peak = peak.max(world.pods().len()));
+    let accepted = world.outcomes.iter().filter(|outcome| outcome.is_ok()).count();
     assert_eq!(world.outcomes.len(), count);
-    assert_eq!(answered, world.pods().len());
-    (most, count.min(3).min(milli / 200))
+    assert_eq!(accepted, world.pods().len());
+    (peak, count.min(3).min(milli / 200))
 }
 
-/// How many of `count` Pods are evicted, by three servers at once, under a budget that allows so many disruptions.
-fn evictions(count: usize, allowed: usize, choices: &[usize], is_careless: bool) -> usize {
-    let mut begins = Standalone::new(SimTime::from_secs(10));
+/// Evicts `count` Pods through three servers at once, under a budget of `allowed` disruptions. Returns how many were evicted.
+fn race_evictions(count: usize, allowed: usize, choices: &[usize], skips_compare: bool) -> usize {
+    let mut initial = Standalone::new(SimTime::from_secs(10));
     let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "web", "namespace": "default"},
         "spec": {"minAvailable": count - allowed, "selector": {"matchLabels": {"app": "web"}}},
         "status": {"disruptionsAllowed": allowed, "currentHealthy": count, "desiredHealthy": count - allowed,
             "expectedPods": count, "observedGeneration": 1}});
-    begins.create(of(Kind::PodDisruptionBudget, budget.clone()));
-    put_status(&mut begins, of(Kind::PodDisruptionBudget, budget));
+    initial.create(object_from(Kind::PodDisruptionBudget, budget.clone()));
+    put_status(&mut initial, object_from(Kind::PodDisruptionBudget, budget));
     for number in 0..count {
         let name = format!("web-{number}");
-        begins.create(pod(&name));
+        initial.create(pod(&name));
         let bind = Standalone::request(Verb::Create, Kind::Pod, "default", &name).part(Subresource::Binding);
-        begins.call(bind.body(Body::Binding("n1".into()))).unwrap();
-        let mut value = begins.get(Kind::Pod, "default", &name).unwrap().to_value();
+        initial.call(bind.body(Body::Binding("n1".into()))).unwrap();
+        let mut value = initial.get(Kind::Pod, "default", &name).unwrap().to_value();
         value["status"] = json!({"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]});
-        put_status(&mut begins, of(Kind::Pod, value));
+        put_status(&mut initial, object_from(Kind::Pod, value));
     }
-    let mut world = World::new(&begins, 3, is_careless);
+    let mut world = World::new(&initial, 3, skips_compare);
     for number in 0..count {
         let name = format!("web-{number}");
         let request = Standalone::request(Verb::Create, Kind::Pod, "default", &name).part(Subresource::Eviction);
         world.send(number % 3, number as u64, request.body(Body::Delete(DeleteOptions::default())));
     }
     let disrupted = |world: &World| world.pods().iter().filter(|pod| pod.metadata.is_terminating()).count();
-    let mut most = 0;
-    world.run(choices, |world| most = most.max(disrupted(world)));
-    most
+    let mut peak = 0;
+    world.run(choices, |world| peak = peak.max(disrupted(world)));
+    peak
 }
 
 proptest! {
@@ -213,8 +213,8 @@ proptest! {
         milli in 0_usize..900,
         choices in prop::collection::vec(0_usize..64, 1..60),
     ) {
-        let (most, allowed) = creations(count, milli, &choices, false);
-        prop_assert_eq!(most, allowed);
+        let (peak, allowed) = race_creations(count, milli, &choices, false);
+        prop_assert_eq!(peak, allowed);
     }
 
     #[test]
@@ -224,8 +224,8 @@ proptest! {
         choices in prop::collection::vec(0_usize..64, 1..60),
     ) {
         let allowed = allowed.min(count);
-        let most = evictions(count, allowed, &choices, false);
-        prop_assert!(most <= allowed, "{} of {} went, {} were allowed", most, count, allowed);
+        let peak = race_evictions(count, allowed, &choices, false);
+        prop_assert!(peak <= allowed, "{} of {} went, {} were allowed", peak, count, allowed);
     }
 }
 
@@ -233,7 +233,7 @@ proptest! {
 #[test]
 fn an_etcd_that_does_not_compare_lets_too_much_through() {
     // Every server decides on what it knew at the beginning.
-    let (most, allowed) = creations(6, 800, &[0], true);
-    assert!(most > allowed, "{most} of {allowed}");
-    assert!(evictions(5, 1, &[0], true) > 1);
+    let (peak, allowed) = race_creations(6, 800, &[0], true);
+    assert!(peak > allowed, "{peak} of {allowed}");
+    assert!(race_evictions(5, 1, &[0], true) > 1);
 }

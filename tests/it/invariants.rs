@@ -1,4 +1,4 @@
-//! What must hold whatever people and machines do: looked at after every write, in clusters that are shaken at random.
+//! Cluster invariants, checked after every write under random commands and faults.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,91 +10,91 @@ use podlab::model::core::Node;
 use podlab::model::resources::{Resources, pod_requests};
 use podlab::model::{Meta, Pod};
 
-use crate::ha::{cluster_with, kubectl_reading};
+use crate::ha::{cluster_with, kubectl_with_stdin};
 
-/// What is known of earlier moments, and what was found wrong.
+/// State from earlier checks, and the violations found.
 #[derive(Default)]
-struct Watch {
+struct InvariantChecker {
     revision: u64,
-    places: BTreeMap<String, String>,
-    kept: BTreeMap<String, i64>,
-    leaving: BTreeMap<String, bool>,
-    faults: Vec<String>,
+    bound_nodes: BTreeMap<String, String>,
+    available_counts: BTreeMap<String, i64>,
+    terminating: BTreeMap<String, bool>,
+    violations: Vec<String>,
 }
 
-impl Watch {
-    /// Looks, if anything was written since.
-    fn look(&mut self, cluster: &Cluster) {
+impl InvariantChecker {
+    /// Checks the invariants if the revision has changed.
+    fn check(&mut self, cluster: &Cluster) {
         if cluster.revision() != self.revision {
             self.revision = cluster.revision();
             let (nodes, pods) = (cluster.all::<Node>(), cluster.all::<Pod>());
-            self.capacity(&nodes, &pods);
-            self.bindings(&pods);
-            self.floors(&cluster.all::<Deployment>(), &pods);
+            self.check_capacity(&nodes, &pods);
+            self.check_bindings(&pods);
+            self.check_min_available(&cluster.all::<Deployment>(), &pods);
         }
     }
 
     /// When a Pod is bound, requests do not exceed what its node offers.
-    fn capacity(&mut self, nodes: &[Arc<Node>], pods: &[Arc<Pod>]) {
+    fn check_capacity(&mut self, nodes: &[Arc<Node>], pods: &[Arc<Pod>]) {
         for node in nodes {
             let name = node.metadata.name();
             let here = || pods.iter().filter(|pod| pod.node_name() == name && !pod.is_terminal());
-            let offered = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
-            let has_new = here().any(|pod| !self.places.contains_key(pod.metadata.uid()));
-            let asked = sum(here().map(|pod| pod_requests(&pod.spec)));
+            let allocatable = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+            let has_new = here().any(|pod| !self.bound_nodes.contains_key(pod.metadata.uid()));
+            let requested = sum(here().map(|pod| pod_requests(&pod.spec)));
             for resource in ["cpu", "memory", "pods"] {
-                let (asked, offered) = (asked.amount(resource), offered.amount(resource));
-                if has_new && asked > offered {
-                    self.faults.push(format!("{name}: {asked} of {offered} {resource} bound"));
+                let (requested, allocatable) = (requested.amount(resource), allocatable.amount(resource));
+                if has_new && requested > allocatable {
+                    self.violations.push(format!("{name}: {requested} of {allocatable} {resource} bound"));
                 }
             }
         }
     }
 
-    /// Once reports have come, what kubelets have promised is no more than there is.
-    fn promises(&mut self, cluster: &Cluster) {
+    /// The resources that a kubelet reports as allocated do not exceed the node's allocatable.
+    fn check_allocations(&mut self, cluster: &Cluster) {
         let pods = cluster.all::<Pod>();
         for node in cluster.all::<Node>() {
             let name = node.metadata.name();
-            let offered = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+            let allocatable = Resources::of(node.status.as_ref().and_then(|status| status.allocatable.as_ref()));
             let here = pods.iter().filter(|pod| pod.node_name() == name && !pod.is_terminal());
-            let promised = sum(here.filter_map(|pod| promised(pod)));
-            if promised.milli_cpu > offered.milli_cpu || promised.memory > offered.memory {
-                self.faults.push(format!("{name}: {} of {}m promised", promised.milli_cpu, offered.milli_cpu));
+            let allocated = sum(here.filter_map(|pod| allocated(pod)));
+            if allocated.milli_cpu > allocatable.milli_cpu || allocated.memory > allocatable.memory {
+                self.violations.push(format!("{name}: {} of {}m promised", allocated.milli_cpu, allocatable.milli_cpu));
             }
         }
     }
 
     /// A Pod that has a node keeps it.
-    fn bindings(&mut self, pods: &[Arc<Pod>]) {
+    fn check_bindings(&mut self, pods: &[Arc<Pod>]) {
         for pod in pods.iter().filter(|pod| !pod.node_name().is_empty()) {
             let node = pod.node_name().to_owned();
-            let before = self.places.insert(pod.metadata.uid().to_owned(), node.clone());
+            let before = self.bound_nodes.insert(pod.metadata.uid().to_owned(), node.clone());
             if before.as_ref().is_some_and(|before| *before != node) {
-                self.faults.push(format!("{} went from {before:?} to {node}", pod.metadata.name()));
+                self.violations.push(format!("{} went from {before:?} to {node}", pod.metadata.name()));
             }
         }
     }
 
-    /// A Deployment deletes no Pod that is available when that takes it below its floor.
-    fn floors(&mut self, deployments: &[Arc<Deployment>], pods: &[Arc<Pod>]) {
+    /// A Deployment never deletes an available Pod if that would exceed `maxUnavailable`.
+    fn check_min_available(&mut self, deployments: &[Arc<Deployment>], pods: &[Arc<Pod>]) {
         for deployment in deployments {
             let name = deployment.metadata.name();
             let replicas = i64::from(deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1));
-            let floor = replicas - max_unavailable(deployment, replicas);
+            let min_available = replicas - max_unavailable(deployment, replicas);
             let mine = pods.iter().filter(|pod| pod.metadata.label("app") == Some(name));
             let (mut available, mut gone_now) = (0, false);
             for pod in mine {
                 let is_ready = pod.condition("Ready").is_some_and(|condition| condition.status == "True");
-                let is_leaving = pod.metadata.is_terminating();
-                available += i64::from(is_ready && !is_leaving);
-                let before = self.leaving.insert(pod.metadata.uid().to_owned(), is_leaving);
-                gone_now |= is_leaving && is_ready && before == Some(false);
+                let is_terminating = pod.metadata.is_terminating();
+                available += i64::from(is_ready && !is_terminating);
+                let before = self.terminating.insert(pod.metadata.uid().to_owned(), is_terminating);
+                gone_now |= is_terminating && is_ready && before == Some(false);
             }
-            if gone_now && available < floor {
-                self.faults.push(format!("{name}: {available} available where {floor} must be"));
+            if gone_now && available < min_available {
+                self.violations.push(format!("{name}: {available} available where {min_available} must be"));
             }
-            self.kept.insert(name.to_owned(), available);
+            self.available_counts.insert(name.to_owned(), available);
         }
     }
 }
@@ -107,8 +107,8 @@ fn sum(all: impl Iterator<Item = Resources>) -> Resources {
     })
 }
 
-/// What the kubelet says that it has promised; `None` before it says so.
-fn promised(pod: &Pod) -> Option<Resources> {
+/// The Pod's `allocatedResources`; `None` until the kubelet reports them.
+fn allocated(pod: &Pod) -> Option<Resources> {
     let mut spec = (*pod.spec).clone();
     for container in &mut spec.containers {
         let status = pod.container_statuses().iter().find(|status| status.name == container.name)?;
@@ -130,7 +130,7 @@ fn max_unavailable(deployment: &Deployment, replicas: i64) -> i64 {
     }
 }
 
-fn begun(seed: u64) -> Cluster {
+fn booted_cluster(seed: u64) -> Cluster {
     let nodes = vec![
         NodePool { count: 2, allocatable: amounts("2", "4Gi", "6"), ..NodePool::default() },
         NodePool { name: "large-1".into(), count: 1, allocatable: amounts("4", "8Gi", "8"), ..NodePool::default() },
@@ -145,17 +145,17 @@ fn amounts(cpu: &str, memory: &str, pods: &str) -> BTreeMap<String, String> {
     all.into_iter().map(|(name, amount)| (name.to_owned(), amount.to_owned())).collect()
 }
 
-/// Lets a command run, and time pass, looking all the while.
-fn typed(cluster: &mut Cluster, watch: &mut Watch, line: &str, stdin: Option<String>, secs: u64) {
+/// Starts a command and runs for `secs` seconds, checking after every step.
+fn run_command(cluster: &mut Cluster, checker: &mut InvariantChecker, line: &str, stdin: Option<String>, secs: u64) {
     let (invocation, files) = (cluster.steps() + 1, Arc::new(BTreeMap::new()));
     cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files, stdin });
-    pass(cluster, watch, secs);
+    run_checked(cluster, checker, secs);
 }
 
-fn pass(cluster: &mut Cluster, watch: &mut Watch, secs: u64) {
+fn run_checked(cluster: &mut Cluster, checker: &mut InvariantChecker, secs: u64) {
     let end = cluster.now() + SimDuration::from_secs(secs);
     while cluster.now() < end && cluster.step() {
-        watch.look(cluster);
+        checker.check(cluster);
     }
 }
 
@@ -183,33 +183,33 @@ spec:
 
 const CLASS: &str = "apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {name: urgent}\nvalue: 1000\n";
 
-/// One thing that people or machines do.
-fn act(cluster: &mut Cluster, watch: &mut Watch, random: &mut Stream, turn: u64) {
+/// Runs one random command or injects one fault.
+fn random_action(cluster: &mut Cluster, checker: &mut InvariantChecker, random: &mut Stream, turn: u64) {
     let node = ["node-1", "node-2", "large-1"][random.below(3) as usize];
     let name = ["web", "api", "batch"][random.below(3) as usize];
     let secs = 2 + random.below(12);
     match random.below(12) {
         0..3 => {
             let text = deployment(name, 1 + random.below(9), [100, 400, 900][random.below(3) as usize], "{}");
-            typed(cluster, watch, "apply -f -", Some(text), secs);
+            run_command(cluster, checker, "apply -f -", Some(text), secs);
         }
-        3 => typed(cluster, watch, &format!("scale deploy {name} --replicas={}", random.below(12)), None, secs),
-        4 => typed(cluster, watch, &format!("set image deploy {name} app=nginx:1.2{}", turn % 8), None, secs),
-        5 => typed(cluster, watch, &format!("delete pod -l app={name} --wait=false"), None, secs),
-        6 => typed(cluster, watch, &format!("cordon {node}"), None, secs),
-        7 => typed(cluster, watch, &format!("uncordon {node}"), None, secs),
+        3 => run_command(cluster, checker, &format!("scale deploy {name} --replicas={}", random.below(12)), None, secs),
+        4 => run_command(cluster, checker, &format!("set image deploy {name} app=nginx:1.2{}", turn % 8), None, secs),
+        5 => run_command(cluster, checker, &format!("delete pod -l app={name} --wait=false"), None, secs),
+        6 => run_command(cluster, checker, &format!("cordon {node}"), None, secs),
+        7 => run_command(cluster, checker, &format!("uncordon {node}"), None, secs),
         8 => {
             let text = format!(
                 "{CLASS}---\napiVersion: v1\nkind: Pod\nmetadata: {{name: vip-{turn}}}\nspec: {{priorityClassName: urgent, \
                  containers: [{{name: app, image: nginx, resources: {{requests: {{cpu: 1500m}}}}}}]}}\n"
             );
-            typed(cluster, watch, "apply -f -", Some(text), secs);
+            run_command(cluster, checker, "apply -f -", Some(text), secs);
         }
         9 => {
             cluster.submit(Input::Fault(Fault::NodeDown { node: node.to_owned() }));
-            pass(cluster, watch, 45 + secs);
+            run_checked(cluster, checker, 45 + secs);
             cluster.submit(Input::Fault(Fault::NodeUp { node: node.to_owned() }));
-            pass(cluster, watch, secs);
+            run_checked(cluster, checker, secs);
         }
         10 => {
             let pods = cluster.all::<Pod>();
@@ -219,38 +219,41 @@ fn act(cluster: &mut Cluster, watch: &mut Watch, random: &mut Stream, turn: u64)
                 "{{\"spec\":{{\"containers\":[{{\"name\":\"app\",\"resources\":{{\"requests\":{{\"cpu\":\"{cpu}m\"}}}}}}]}}}}"
             );
             let line = format!("patch pod {} --subresource resize -p '{patch}'", pod.metadata.name());
-            typed(cluster, watch, &line, None, secs);
+            run_command(cluster, checker, &line, None, secs);
         }
-        _ => typed(cluster, watch, &format!("drain {node} --force --ignore-daemonsets --timeout=5s"), None, secs),
+        _ => {
+            run_command(cluster, checker, &format!("drain {node} --force --ignore-daemonsets --timeout=5s"), None, secs)
+        }
     }
 }
 
 #[test]
 fn nodes_are_never_full_beyond_the_brim_and_nobody_is_bound_twice() {
     for seed in 1..=3 {
-        let (mut cluster, mut watch) = (begun(seed), Watch::default());
+        let (mut cluster, mut checker) = (booted_cluster(seed), InvariantChecker::default());
         let mut random = Seed(seed).stream("hands");
-        // Something to shake from the first turn on, whatever the dice say.
+        // Start with workloads, so that every random action has something to act on.
         let all = ["web", "api", "batch"].map(|name| deployment(name, 3, 100, "{}")).join("---\n");
-        typed(&mut cluster, &mut watch, "apply -f -", Some(all), 20);
+        run_command(&mut cluster, &mut checker, "apply -f -", Some(all), 20);
         for turn in 0..20 {
             if turn % 3 == 0 {
-                typed(&mut cluster, &mut watch, "uncordon node-1 node-2 large-1", None, 1);
+                run_command(&mut cluster, &mut checker, "uncordon node-1 node-2 large-1", None, 1);
             }
-            act(&mut cluster, &mut watch, &mut random, turn);
-            watch.promises(&cluster);
+            random_action(&mut cluster, &mut checker, &mut random, turn);
+            checker.check_allocations(&cluster);
         }
-        let faults: Vec<_> = watch.faults.iter().filter(|fault| !fault.contains(" available where ")).collect();
-        assert!(faults.is_empty(), "seed {seed}: {faults:#?}");
-        assert!(watch.places.len() > 30, "seed {seed}: something went on: {}", watch.places.len());
+        let violations: Vec<_> =
+            checker.violations.iter().filter(|violation| !violation.contains(" available where ")).collect();
+        assert!(violations.is_empty(), "seed {seed}: {violations:#?}");
+        assert!(checker.bound_nodes.len() > 30, "seed {seed}: something went on: {}", checker.bound_nodes.len());
     }
 }
 
-/// Renewals, counts and pauses, but nobody who takes Pods or nodes away.
-fn renewals(seed: u64, strategy: &str) -> Watch {
-    let (mut cluster, mut watch) = (begun(seed), Watch::default());
-    kubectl_reading(&mut cluster, "apply -f -", Some(&deployment("web", 6, 100, strategy)));
-    pass(&mut cluster, &mut watch, 30);
+/// Random rollouts, scaling and pauses, without Pod deletions or node failures.
+fn random_rollouts(seed: u64, strategy: &str) -> InvariantChecker {
+    let (mut cluster, mut checker) = (booted_cluster(seed), InvariantChecker::default());
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&deployment("web", 6, 100, strategy)));
+    run_checked(&mut cluster, &mut checker, 30);
     let mut random = Seed(seed).stream("hands");
     for turn in 0..16 {
         let secs = 1 + random.below(15);
@@ -261,9 +264,9 @@ fn renewals(seed: u64, strategy: &str) -> Watch {
             6 => "rollout pause deploy web".to_owned(),
             _ => "rollout resume deploy web".to_owned(),
         };
-        typed(&mut cluster, &mut watch, &line, None, secs);
+        run_command(&mut cluster, &mut checker, &line, None, secs);
     }
-    watch
+    checker
 }
 
 #[test]
@@ -273,28 +276,36 @@ fn a_deployment_never_goes_below_its_floor_by_its_own_doing() {
         (2, "{rollingUpdate: {maxSurge: 0, maxUnavailable: 2}}"),
         (3, "{rollingUpdate: {maxSurge: 3, maxUnavailable: 0}}"),
     ] {
-        let watch = renewals(seed, strategy);
-        assert!(watch.faults.is_empty(), "seed {seed}, {strategy}: {:#?}", watch.faults);
-        assert!(watch.leaving.len() > 15, "seed {seed}: Pods were replaced: {}", watch.leaving.len());
+        let checker = random_rollouts(seed, strategy);
+        assert!(checker.violations.is_empty(), "seed {seed}, {strategy}: {:#?}", checker.violations);
+        assert!(checker.terminating.len() > 15, "seed {seed}: Pods were replaced: {}", checker.terminating.len());
     }
 }
 
 #[test]
 fn the_watch_sees_what_it_watches_for() {
-    let watch = renewals(1, "{type: Recreate}");
-    assert!(watch.faults.iter().any(|fault| fault.starts_with("web: 0 available where")), "{:?}", watch.faults);
-    // Who names a node himself is not asked whether there is room; the kubelet refuses only later.
-    let (mut cluster, mut watch) = (begun(1), Watch::default());
+    let checker = random_rollouts(1, "{type: Recreate}");
+    assert!(
+        checker.violations.iter().any(|violation| violation.starts_with("web: 0 available where")),
+        "{:?}",
+        checker.violations
+    );
+    // Setting `nodeName` bypasses the scheduler's capacity check; the kubelet rejects the Pod only later.
+    let (mut cluster, mut checker) = (booted_cluster(1), InvariantChecker::default());
     let pods = (0..3).map(|number| {
         format!(
             "apiVersion: v1\nkind: Pod\nmetadata: {{name: p-{number}}}\nspec: {{nodeName: node-1, containers: [{{name: app, \
              image: nginx, resources: {{requests: {{cpu: '1'}}}}}}]}}\n---\n"
         )
     });
-    typed(&mut cluster, &mut watch, "apply -f -", Some(pods.collect()), 5);
-    assert!(watch.faults.iter().any(|fault| fault == "node-1: 3000 of 2000 cpu bound"), "{:?}", watch.faults);
+    run_command(&mut cluster, &mut checker, "apply -f -", Some(pods.collect()), 5);
+    assert!(
+        checker.violations.iter().any(|violation| violation == "node-1: 3000 of 2000 cpu bound"),
+        "{:?}",
+        checker.violations
+    );
     let mut moved = (*cluster.all::<Pod>()[0]).clone();
     moved.set_node_name("node-2");
-    watch.bindings(&[Arc::new(moved)]);
-    assert!(watch.faults.last().unwrap().contains("went from"), "{:?}", watch.faults);
+    checker.check_bindings(&[Arc::new(moved)]);
+    assert!(checker.violations.last().unwrap().contains("went from"), "{:?}", checker.violations);
 }

@@ -1,4 +1,4 @@
-//! kubectl against a whole cluster: what a person at the prompt sees.
+//! End-to-end tests of the in-process kubectl against a whole cluster.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,8 +8,7 @@ use podlab::engine::trace::Recording;
 use podlab::engine::{Seed, SimDuration, SimTime};
 use podlab::machine::Catalogue;
 
-/// No command runs longer.
-const PATIENCE: SimDuration = SimDuration::from_secs(120);
+const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 
 struct Prompt {
     cluster: Cluster,
@@ -32,7 +31,7 @@ impl Prompt {
         let (invocation, stdin) = (self.number, stdin.map(str::to_owned));
         let files = Arc::new(self.files.clone());
         self.cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files, stdin });
-        let end = self.cluster.now() + PATIENCE;
+        let end = self.cluster.now() + COMMAND_TIMEOUT;
         while self.cluster.outcome_of(invocation).is_none() && self.cluster.now() < end {
             assert!(self.cluster.step());
         }
@@ -70,7 +69,7 @@ fn logs_and_exec_reach_the_container() {
     assert_eq!(prompt.pipe("apply -f -", Some(TALK)), "pod/talk created\n");
     assert_eq!(prompt.run("wait --for=condition=Ready pod/talk --timeout=30s"), "pod/talk condition met\n");
     let chosen = "Defaulted container \"a\" out of: a, b\n";
-    for (line, said) in [
+    for (line, output) in [
         ("logs talk", format!("{chosen}line 1\nline 2\nline 3\noops\n")),
         ("logs talk -c b", String::new()),
         ("logs talk --tail=2", format!("{chosen}line 3\noops\n")),
@@ -87,7 +86,7 @@ fn logs_and_exec_reach_the_container() {
         ("delete pod talk --now", "pod \"talk\" deleted from default namespace\n".into()),
         ("get pods", "No resources found in default namespace.\n".into()),
     ] {
-        assert_eq!(prompt.run(line), said, "{line}");
+        assert_eq!(prompt.run(line), output, "{line}");
     }
 }
 
@@ -157,7 +156,7 @@ fn files_go_into_containers_and_out_of_them() {
         prompt.files.insert(name.into(), text.into());
     }
     let removing = "tar: Removing leading `/' from member names\n";
-    for (line, said) in [
+    for (line, output) in [
         ("cp site web:/tmp/", ""),
         ("exec web -- cat /tmp/site/deep/note", "x\n"),
         ("cp ./one.txt web:/usr/share/nginx/html/index.html", ""),
@@ -171,7 +170,7 @@ fn files_go_into_containers_and_out_of_them() {
             "error: filespec must match the canonical format: [[namespace/]pod:]file/path\n[exit 1]\n",
         ),
     ] {
-        assert_eq!(prompt.run(line), said, "{line}");
+        assert_eq!(prompt.run(line), output, "{line}");
     }
     assert_eq!(
         (prompt.files["back/deep/note"].as_str(), prompt.files["back/index.html"].as_str()),
@@ -200,8 +199,8 @@ fn containers_are_attached_to_and_looked_into() {
 
     assert_eq!(prompt.pipe("apply -f -", Some(ECHO)), "pod/echo created\n");
     prompt.run("wait --for=condition=Ready pod/echo --timeout=60s");
-    let said = prompt.pipe("attach -i -q echo", Some("hello\n"));
-    assert_eq!(said, "<hello>\n");
+    let output = prompt.pipe("attach -i -q echo", Some("hello\n"));
+    assert_eq!(output, "<hello>\n");
     let done = "error: cannot attach a container in a completed pod; current phase is Failed\n[exit 1]\n";
     prompt.wait(4);
     assert_eq!(prompt.run("attach echo"), done);
@@ -210,7 +209,7 @@ fn containers_are_attached_to_and_looked_into() {
 }
 
 impl Prompt {
-    /// Runs a line at a terminal, then types, with a second between the lines; what was shown.
+    /// Runs a command at a terminal and types the inputs one second apart. Returns the output.
     fn at_terminal(&mut self, line: &str, typed: &[&str]) -> String {
         self.number += 1;
         let invocation = self.number;
@@ -231,7 +230,7 @@ fn a_shell_in_a_container_is_typed_into() {
     let mut prompt = Prompt::new(1);
     prompt.run("run talk --image=busybox:1.36 -- sleep 600");
     prompt.run("wait --for=condition=Ready pod/talk --timeout=30s");
-    // The end of a pasted line arrives as the key that ends one.
+    // Newlines in pasted text arrive as carriage returns.
     let typed = ["for i in 1 2; do\r  echo $i\rdone\r", "hostname\r", "exit 3\r"];
     insta::assert_snapshot!(prompt.at_terminal("exec -it talk -- sh", &typed), @r"
     / # for i in 1 2; do
@@ -253,8 +252,8 @@ fn a_shell_in_a_container_is_typed_into() {
     [exit 130]
     ");
     // Without a terminal nobody can type.
-    let said = "Unable to use a TTY - input is not a terminal or the right kind of file\ntalk\n";
-    assert_eq!(prompt.run("exec -it talk -- hostname"), said);
+    let output = "Unable to use a TTY - input is not a terminal or the right kind of file\ntalk\n";
+    assert_eq!(prompt.run("exec -it talk -- hostname"), output);
 }
 
 #[test]

@@ -7,10 +7,10 @@ use std::thread;
 
 use podlab::scenario::{Report, Scenario, catalog, test};
 
-/// How many scenarios are tried at a time: each is a world of its own.
-const AT_A_TIME: usize = 2;
+/// Scenarios are independent, so they run in parallel.
+const THREADS: usize = 2;
 
-fn prove(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
+fn test_all_scenarios(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
     let (scenarios, next) = (catalog::all().unwrap(), AtomicUsize::new(0));
     let work = || {
         let mut failures = String::new();
@@ -23,7 +23,7 @@ fn prove(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
         failures
     };
     let failures: String = thread::scope(|scope| {
-        let workers: Vec<_> = (0..AT_A_TIME).map(|_| scope.spawn(work)).collect();
+        let workers: Vec<_> = (0..THREADS).map(|_| scope.spawn(work)).collect();
         workers.into_iter().map(|worker| worker.join().unwrap()).collect()
     });
     assert!(failures.is_empty(), "{failures}");
@@ -31,10 +31,10 @@ fn prove(seed: u64, test: fn(&Arc<Scenario>, u64) -> Report) {
 
 #[test]
 fn every_scenario_passes_its_test() {
-    prove(1, test);
+    test_all_scenarios(1, test);
 }
 
 #[test]
 fn another_seed_solves_it_too() {
-    prove(2, test);
+    test_all_scenarios(2, test);
 }

@@ -1,10 +1,10 @@
-//! Machines in a whole cluster: what their files start and stop, and how they are shut down.
+//! Tests of static Pod manifests and graceful node shutdown in a whole cluster.
 
 use podlab::cluster::{Cluster, Fault, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::kubelet::KubeletConfiguration;
 
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
 fn wait(cluster: &mut Cluster, seconds: u64) {
     cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
@@ -14,10 +14,10 @@ fn wait(cluster: &mut Cluster, seconds: u64) {
 fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
     let mut cluster = cluster_with(1, 1, 1, |spec| spec.control_plane_nodes = true);
     cluster.run_until(SimTime::from_secs(40));
-    let move_it = |from: &str, to: &str| {
+    let move_manifest = |from: &str, to: &str| {
         format!("debug node/master-1 --image=busybox -- mv /host{from}/kube-scheduler.yaml /host{to}/")
     };
-    kubectl(&mut cluster, &move_it("/etc/kubernetes/manifests", "/tmp"));
+    kubectl(&mut cluster, &move_manifest("/etc/kubernetes/manifests", "/tmp"));
     wait(&mut cluster, 20);
     let pods = kubectl(&mut cluster, "get pods -n kube-system -o name");
     assert!(pods.contains("kube-controller-manager-master-1") && !pods.contains("kube-scheduler"), "{pods}");
@@ -25,9 +25,9 @@ fn a_master_without_the_file_of_its_scheduler_schedules_nothing() {
     wait(&mut cluster, 20);
     let web = kubectl(&mut cluster, "get pod web --no-headers");
     assert!(web.contains("Pending"), "{web}");
-    // Nobody schedules the Pod that would put the file back, so it names its node itself.
+    // The scheduler is gone, so the Pod that restores its manifest sets `nodeName`.
     let back = "apiVersion: v1\nkind: Pod\nmetadata: {name: back}\nspec:\n  nodeName: master-1\n  restartPolicy: Never\n  volumes: [{name: host, hostPath: {path: /}}]\n  containers:\n  - {name: c, image: busybox, command: [mv, /host/tmp/kube-scheduler.yaml, /host/etc/kubernetes/manifests/], volumeMounts: [{name: host, mountPath: /host}]}\n";
-    kubectl_reading(&mut cluster, "apply -f -", Some(back));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(back));
     wait(&mut cluster, 45);
     let web = kubectl(&mut cluster, "get pod web --no-headers");
     assert!(web.contains("Running"), "{web}");
@@ -48,8 +48,8 @@ fn a_machine_that_is_shut_down_lets_its_pods_end_and_then_goes_off() {
     wait(&mut cluster, 40);
     assert!(!cluster.is_on("node-1"));
     let pods = kubectl(&mut cluster, "get pods --no-headers");
-    let told = kubectl(&mut cluster, "get events --field-selector reason=Shutdown --no-headers");
-    assert!(told.contains("Shutdown manager detected shutdown event"), "{told}");
+    let events = kubectl(&mut cluster, "get events --field-selector reason=Shutdown --no-headers");
+    assert!(events.contains("Shutdown manager detected shutdown event"), "{events}");
     assert_eq!(pods.matches("Running").count(), 2, "the other node has taken over:\n{pods}");
     assert!(pods.contains("Completed") || pods.contains("Terminated"), "{pods}");
 }

@@ -1,63 +1,63 @@
-//! The whole driven from outside. One binary; a module per kind of question, each listed here with what belongs in it.
+//! Integration tests: one binary, with a module per topic.
 #![expect(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
-/// As the program has it: a Pod is nearly two thousand allocations.
+/// The same allocator as the binary: a Pod takes nearly two thousand allocations.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Admission: webhooks and policies in a whole cluster.
 mod admission;
-/// The cluster as a whole.
+/// Smoke tests of a whole cluster.
 mod cluster;
 /// The controller manager against an API server, with stand-ins for scheduler and kubelets.
 mod controllers;
-/// etcd, as its own tool shows it.
+/// Deletion edge cases.
+mod deletion;
+/// `etcdctl`, with and without quorum.
 mod etcdctl;
-/// Masters that die.
+/// Failures of control-plane nodes.
 mod ha;
 /// Several API servers whose steps happen in any order.
 mod interleaving;
-/// What must hold whatever happens, looked at after every write.
+/// Invariants under random commands and faults.
 mod invariants;
-/// The prompt, from command lines to texts.
+/// The in-process kubectl against a whole cluster.
 mod kubectl;
-/// Objects that are deleted, and what keeps them.
-mod leaving;
 /// Every scenario against its solutions and wrong answers.
 mod lessons;
-/// What files of machines start and stop, and their shutdown.
+/// Static Pod manifests and node shutdown.
 mod machines;
 /// Metrics, from the container to the autoscaler.
 mod metrics;
-/// Who reaches whom: rules, policies, plugins and doors, against models of their own.
+/// Services, DNS, network policies, CNI plugins and ingress.
 mod network;
-/// One node: a kubelet, its machine and its volumes, against a hand-made API.
+/// One node: a kubelet, its machine and its volumes, against a fake API server.
 mod node;
 /// Owners, orphans and the garbage collector.
 mod ownership;
-/// README: its commands, run.
+/// Commands, links and lists in the documentation.
 mod readme;
-/// Scheduling by what is really used.
+/// Scheduling by measured usage.
 mod real_use;
-/// The same run twice; looking back; rewinding.
+/// Determinism, viewing the past and rewinding.
 mod replay;
 /// In-place resize of Pods.
 mod resize;
 /// The legacy `kubectl rolling-update`.
 mod rolling_update;
-/// The shell of containers against the real ones of this machine.
+/// The simulated shell, compared with the host's real shells.
 mod shell;
-/// The program as users get it.
+/// The shipped binary.
 mod shipped;
 /// Claims and disks in a whole cluster.
 mod storage;
-/// The app in a terminal of its own, which is given back.
+/// Restoring the terminal when the TUI exits.
 mod terminal;
-/// House rules: who uses whom, file sizes, first lines. Nothing about behaviour.
+/// Source conventions: crate dependencies, file sizes, module docs.
 mod tidy;
-/// Explanations of how things stand.
+/// The `why` explanations.
 mod why;
-/// The Kubernetes API over HTTPS, asked by the real kubectl.
+/// The Kubernetes API over HTTPS, with the real kubectl as client.
 mod wire;
-/// Every workload controller in a whole cluster, where each may do only what its role says.
+/// Every workload controller in a whole cluster, under RBAC.
 mod workloads;

@@ -1,5 +1,5 @@
-//! Metrics in a whole cluster: from the requests that a Pod serves over the kubelet and metrics-server to `kubectl top` and the
-//! HorizontalPodAutoscaler, under the authorisation that clusters have unless told otherwise.
+//! The metrics pipeline under default RBAC: from a Pod's load through the kubelet and metrics-server to `kubectl top` and the
+//! HorizontalPodAutoscaler.
 
 use podlab::cluster::{Addon, Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
@@ -17,24 +17,24 @@ fn wait(cluster: &mut Cluster, seconds: u64) {
     cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
 }
 
-/// A shop of one Pod that takes 2 ms of a processor for a request, with an autoscaler at half of its 100m.
-fn shop(cluster: &mut Cluster) {
+/// One Pod that uses 2 ms of CPU per request, with an HPA that targets 50% of its 100m request.
+fn deploy_shop(cluster: &mut Cluster) {
     for line in [
         "create deployment shop --image=podlab/web:1 --port=8080",
         "set resources deployment shop --requests=cpu=100m",
         "expose deployment shop --port=80 --target-port=8080",
         "autoscale deployment shop --min=1 --max=10 --cpu=50%",
     ] {
-        let said = kubectl(cluster, line);
-        assert!(!said.contains("rror"), "{line}: {said}");
+        let output = kubectl(cluster, line);
+        assert!(!output.contains("rror"), "{line}: {output}");
     }
 }
 
-/// A hundred of them a second, as long as there is a Service.
-fn customers(cluster: &mut Cluster) {
+/// Sends 100 requests per second to the Service `shop`.
+fn start_load(cluster: &mut Cluster) {
     let load = cluster.add_load(LoadSpec {
         name: "customers".into(),
-        stand: podlab::network::LoadStand::Node("node-1".into()),
+        stand: podlab::network::LoadSource::Node("node-1".into()),
         host: "shop".into(),
         namespace: "default".into(),
         port: 80,
@@ -49,18 +49,18 @@ fn customers(cluster: &mut Cluster) {
 /// What the autoscaler did, oldest first.
 fn rescales(cluster: &mut Cluster) -> Vec<String> {
     let columns = "-o custom-columns=AT:.firstTimestamp,SAID:.message --no-headers --sort-by=.firstTimestamp";
-    let said = kubectl(cluster, &format!("get events --field-selector reason=SuccessfulRescale {columns}"));
-    said.lines().map(|line| line.split_whitespace().skip(1).collect::<Vec<_>>().join(" ")).collect()
+    let output = kubectl(cluster, &format!("get events --field-selector reason=SuccessfulRescale {columns}"));
+    output.lines().map(|line| line.split_whitespace().skip(1).collect::<Vec<_>>().join(" ")).collect()
 }
 
 #[test]
 fn an_autoscaler_follows_the_load_up_at_once_and_down_after_five_minutes() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
-    shop(&mut cluster);
+    deploy_shop(&mut cluster);
     wait(&mut cluster, 60);
     let idle = kubectl(&mut cluster, "get hpa shop --no-headers");
     assert!(idle.contains("cpu: 2%/50%   1     10    1 "), "{idle}");
-    customers(&mut cluster);
+    start_load(&mut cluster);
     wait(&mut cluster, 120);
     let busy = rescales(&mut cluster);
     let above = "reason: cpu resource utilization (percentage of request) above target";
@@ -83,7 +83,7 @@ fn an_autoscaler_follows_the_load_up_at_once_and_down_after_five_minutes() {
 #[test]
 fn without_a_metrics_server_nobody_knows_and_nothing_moves() {
     let mut cluster = cluster(Vec::new());
-    shop(&mut cluster);
+    deploy_shop(&mut cluster);
     wait(&mut cluster, 40);
     assert_eq!(kubectl(&mut cluster, "top nodes"), "error: Metrics API not available\n");
     let events = kubectl(&mut cluster, "get events --field-selector reason=FailedGetResourceMetric");
@@ -95,7 +95,7 @@ fn without_a_metrics_server_nobody_knows_and_nothing_moves() {
 #[test]
 fn a_metrics_server_that_is_gone_leaves_its_api_unavailable() {
     let mut cluster = cluster(vec![Addon::MetricsServer]);
-    shop(&mut cluster);
+    deploy_shop(&mut cluster);
     wait(&mut cluster, 60);
     kubectl(&mut cluster, "scale deployment metrics-server -n kube-system --replicas=0");
     wait(&mut cluster, 5);
@@ -139,8 +139,8 @@ fn what_never_waits_burns_up_to_its_limit() {
 #[test]
 fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() {
     let mut cluster = cluster(vec![Addon::HeapsterStandalone]);
-    let said = kubectl(&mut cluster, "create deployment crowd --image=podlab/idle:1 --replicas=60");
-    assert!(said.contains("created"), "{said}");
+    let output = kubectl(&mut cluster, "create deployment crowd --image=podlab/idle:1 --replicas=60");
+    assert!(output.contains("created"), "{output}");
     kubectl(
         &mut cluster,
         "set resources deployment heapster -n kube-system --limits=memory=56Mi --requests=memory=50Mi",
@@ -152,8 +152,8 @@ fn heapster_remembers_until_its_limit_ends_it_and_lives_with_a_shorter_memory() 
     );
     assert!(ended.contains("OOMKilled"), "{ended}");
     let patch = r#"[{"op":"add","path":"/spec/template/spec/containers/0/command/-","value":"--cache_duration=2m"}]"#;
-    let said = kubectl(&mut cluster, &format!("patch deployment heapster -n kube-system --type=json -p '{patch}'"));
-    assert!(said.contains("patched"), "{said}");
+    let output = kubectl(&mut cluster, &format!("patch deployment heapster -n kube-system --type=json -p '{patch}'"));
+    assert!(output.contains("patched"), "{output}");
     wait(&mut cluster, 20 * 60);
     let restarts = "get pods -n kube-system -l k8s-app=heapster -o jsonpath={..restartCount}";
     assert_eq!(kubectl(&mut cluster, restarts), "0");
@@ -185,18 +185,18 @@ fn the_kubelet_tells_what_its_containers_use() {
 #[test]
 fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
     let mut cluster = cluster(vec![Addon::Prometheus]);
-    shop(&mut cluster);
-    customers(&mut cluster);
+    deploy_shop(&mut cluster);
+    start_load(&mut cluster);
     let rule = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: alerts, namespace: monitoring}\ndata:\n  rules.yaml: |\n    groups: [{name: a, rules: [{alert: ShopErrors, expr: 'sum(rate(http_requests_total{service=\"shop\",code!=\"200\"}[1m])) > 5', for: 15s}]}]\n";
-    crate::ha::kubectl_reading(&mut cluster, "apply -f -", Some(rule));
+    crate::ha::kubectl_with_stdin(&mut cluster, "apply -f -", Some(rule));
     wait(&mut cluster, 120);
     assert_eq!(cluster.pages(), [], "nobody is called while all is well");
     kubectl(&mut cluster, "scale deployment shop --replicas=0");
     wait(&mut cluster, 60);
     assert!(cluster.pages().iter().any(|page| &*page.name == "ShopErrors" && page.is_firing()));
-    let asked = "exec -n monitoring deploy/prometheus -c prometheus -- promtool query instant http://localhost:9090";
-    let said = kubectl(&mut cluster, &format!("{asked} ALERTS"));
-    assert!(said.contains("ALERTS{alertname=\"ShopErrors\", alertstate=\"firing\"} => 1 @["), "{said}");
+    let query = "exec -n monitoring deploy/prometheus -c prometheus -- promtool query instant http://localhost:9090";
+    let output = kubectl(&mut cluster, &format!("{query} ALERTS"));
+    assert!(output.contains("ALERTS{alertname=\"ShopErrors\", alertstate=\"firing\"} => 1 @["), "{output}");
     kubectl(&mut cluster, "scale deployment shop --replicas=1");
     wait(&mut cluster, 120);
     assert!(cluster.pages().iter().all(|page| !page.is_firing()));

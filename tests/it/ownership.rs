@@ -1,7 +1,8 @@
-//! Who belongs to whom: orphans that find a new owner, owners of declared kinds, budgets over workloads that have no size.
+//! Tests of owner references: adoption of orphans, custom resources as owners, and disruption budgets for owners without a
+//! scale.
 
-use crate::ha::{kubectl, kubectl_reading};
-use crate::workloads::{minute_after, nobody_fails, says, wait};
+use crate::ha::{kubectl, kubectl_with_stdin};
+use crate::workloads::{assert_no_failing_controllers, assert_output, settled_cluster, wait};
 
 const DATABASE: &str = "apiVersion: apps/v1
 kind: StatefulSet
@@ -21,40 +22,40 @@ spec:
   template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: agent, image: nginx}]}}
 ";
 
-/// What is given up by its owner and met by the next one of that name keeps running.
-fn changes_hands(manifest: &str, kind: &str, name: &str, pods: usize) {
-    let mut cluster = minute_after(manifest);
-    let ages = "get pods --no-headers -o custom-columns=A:.metadata.uid,B:.metadata.ownerReferences[0].kind";
+/// Orphaned Pods keep running and are adopted by a recreated owner.
+fn assert_orphans_adopted(manifest: &str, kind: &str, name: &str, pods: usize) {
+    let mut cluster = settled_cluster(manifest);
+    let list_owners = "get pods --no-headers -o custom-columns=A:.metadata.uid,B:.metadata.ownerReferences[0].kind";
     let uids = |text: &str| text.lines().map(|line| line[..36].to_owned()).collect::<Vec<_>>();
-    let before = kubectl(&mut cluster, ages);
+    let before = kubectl(&mut cluster, list_owners);
     assert_eq!(uids(&before).len(), pods, "{before}");
-    says(&mut cluster, &format!("delete {kind} {name} --cascade=orphan"), &["deleted"]);
+    assert_output(&mut cluster, &format!("delete {kind} {name} --cascade=orphan"), &["deleted"]);
     wait(&mut cluster, 10);
-    let alone = kubectl(&mut cluster, ages);
-    assert!(!alone.contains("Set"), "{alone}");
-    kubectl_reading(&mut cluster, "apply -f -", Some(manifest));
+    let orphaned = kubectl(&mut cluster, list_owners);
+    assert!(!orphaned.contains("Set"), "{orphaned}");
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifest));
     wait(&mut cluster, 20);
-    let after = kubectl(&mut cluster, ages);
+    let after = kubectl(&mut cluster, list_owners);
     assert_eq!(before, after, "the same Pods with an owner of the same kind");
     let revisions = kubectl(&mut cluster, "get controllerrevisions --no-headers");
     assert_eq!(revisions.lines().count(), 1, "{revisions}");
     assert!(!revisions.contains("<none>"), "{revisions}");
-    nobody_fails(&cluster);
+    assert_no_failing_controllers(&cluster);
 }
 
 #[test]
 fn a_stateful_set_adopts_what_the_one_before_it_left() {
-    changes_hands(DATABASE, "sts", "db", 2);
+    assert_orphans_adopted(DATABASE, "sts", "db", 2);
 }
 
 #[test]
 fn a_daemon_set_adopts_what_the_one_before_it_left() {
-    changes_hands(AGENT, "ds", "agent", 3);
+    assert_orphans_adopted(AGENT, "ds", "agent", 3);
 }
 
 #[test]
 fn a_claim_that_was_taken_from_a_waiting_pod_comes_back() {
-    let mut cluster = minute_after(
+    let mut cluster = settled_cluster(
         "apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -71,9 +72,9 @@ spec:
     );
     let uid = |cluster: &mut _| kubectl(cluster, "get pvc data-db-0 -o jsonpath={.metadata.uid}");
     let before = uid(&mut cluster);
-    says(&mut cluster, "delete pvc data-db-0 --wait=false", &["deleted"]);
-    // The next look at the set brings a new one.
-    says(&mut cluster, "label pod db-0 touched=yes", &["labeled"]);
+    assert_output(&mut cluster, "delete pvc data-db-0 --wait=false", &["deleted"]);
+    // The next sync of the StatefulSet recreates the claim.
+    assert_output(&mut cluster, "label pod db-0 touched=yes", &["labeled"]);
     wait(&mut cluster, 10);
     let after = uid(&mut cluster);
     assert!(after.len() == 36 && after != before, "{before} {after}");
@@ -102,14 +103,14 @@ spec:
 ";
 
 /// A CronTab that owns a ConfigMap and a Pod.
-fn owner_of_a_declared_kind() -> podlab::cluster::Cluster {
-    let mut cluster = minute_after(CRONTAB);
+fn cluster_with_custom_owner() -> podlab::cluster::Cluster {
+    let mut cluster = settled_cluster(CRONTAB);
     let tab = "apiVersion: stable.example.com/v1
 kind: CronTab
 metadata: {name: tab}
 spec: {replicas: 4}
 ";
-    kubectl_reading(&mut cluster, "apply -f -", Some(tab));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(tab));
     let uid = kubectl(&mut cluster, "get crontab tab -o jsonpath={.metadata.uid}");
     let owners = format!(
         "ownerReferences: [{{apiVersion: stable.example.com/v1, kind: CronTab, name: tab, uid: {uid}, controller: true, \
@@ -126,51 +127,51 @@ metadata: {{name: of-tab, labels: {{app: tab}}, {owners}}}
 spec: {{terminationGracePeriodSeconds: 1, containers: [{{name: a, image: nginx}}]}}
 "
     );
-    let applied = kubectl_reading(&mut cluster, "apply -f -", Some(&owned));
+    let applied = kubectl_with_stdin(&mut cluster, "apply -f -", Some(&owned));
     assert_eq!(applied.lines().count(), 2, "{applied}");
     wait(&mut cluster, 20);
-    says(&mut cluster, "get configmaps", &["of-tab"]);
+    assert_output(&mut cluster, "get configmaps", &["of-tab"]);
     cluster
 }
 
 #[test]
 fn what_an_object_of_a_declared_kind_owns_goes_with_it() {
-    let mut cluster = owner_of_a_declared_kind();
-    says(&mut cluster, "delete crontab tab", &["deleted"]);
+    let mut cluster = cluster_with_custom_owner();
+    assert_output(&mut cluster, "delete crontab tab", &["deleted"]);
     wait(&mut cluster, 10);
-    says(&mut cluster, "get pods", &["No resources found"]);
+    assert_output(&mut cluster, "get pods", &["No resources found"]);
     let left = kubectl(&mut cluster, "get configmaps");
     assert!(!left.contains("of-tab"), "{left}");
-    nobody_fails(&cluster);
+    assert_no_failing_controllers(&cluster);
 }
 
 #[test]
 fn what_an_object_of_a_declared_kind_owns_goes_before_it() {
-    let mut cluster = owner_of_a_declared_kind();
-    says(&mut cluster, "delete crontab tab --cascade=foreground", &["deleted"]);
+    let mut cluster = cluster_with_custom_owner();
+    assert_output(&mut cluster, "delete crontab tab --cascade=foreground", &["deleted"]);
     wait(&mut cluster, 10);
-    says(&mut cluster, "get pods", &["No resources found"]);
-    says(&mut cluster, "get crontabs", &["No resources found"]);
-    nobody_fails(&cluster);
+    assert_output(&mut cluster, "get pods", &["No resources found"]);
+    assert_output(&mut cluster, "get crontabs", &["No resources found"]);
+    assert_no_failing_controllers(&cluster);
 }
 
 #[test]
 fn a_budget_asks_for_the_scale_of_a_declared_kind() {
-    let mut cluster = owner_of_a_declared_kind();
+    let mut cluster = cluster_with_custom_owner();
     let budget = "apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: tab}
 spec: {minAvailable: 50%, selector: {matchLabels: {app: tab}}}
 ";
-    kubectl_reading(&mut cluster, "apply -f -", Some(budget));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(budget));
     wait(&mut cluster, 5);
     let jsonpath = "get pdb tab -o jsonpath={.status.expectedPods}/{.status.desiredHealthy}/{.status.currentHealthy}";
-    says(&mut cluster, jsonpath, &["4/2/1"]);
+    assert_output(&mut cluster, jsonpath, &["4/2/1"]);
 }
 
 #[test]
 fn a_budget_over_a_daemon_set_says_that_it_cannot_count() {
-    let mut cluster = minute_after(&format!(
+    let mut cluster = settled_cluster(&format!(
         "{AGENT}---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -178,7 +179,7 @@ metadata: {{name: agent}}
 spec: {{maxUnavailable: 1, selector: {{matchLabels: {{app: agent}}}}}}
 "
     ));
-    says(
+    assert_output(
         &mut cluster,
         "describe pdb agent",
         &[
@@ -187,8 +188,8 @@ spec: {{maxUnavailable: 1, selector: {{matchLabels: {{app: agent}}}}}}
         ],
     );
     let condition = "get pdb agent -o jsonpath={.status.conditions[0].reason}/{.status.conditions[0].message}";
-    says(&mut cluster, condition, &["SyncFailed/daemonsets.apps does not implement the scale subresource"]);
-    says(
+    assert_output(&mut cluster, condition, &["SyncFailed/daemonsets.apps does not implement the scale subresource"]);
+    assert_output(
         &mut cluster,
         "drain node-1 --ignore-daemonsets=false --timeout=10s",
         &["cannot delete DaemonSet-managed Pods"],
@@ -197,7 +198,7 @@ spec: {{maxUnavailable: 1, selector: {{matchLabels: {{app: agent}}}}}}
 
 #[test]
 fn a_budget_over_pods_of_nobody_warns() {
-    let mut cluster = minute_after(
+    let mut cluster = settled_cluster(
         "apiVersion: v1
 kind: Pod
 metadata: {name: alone, labels: {app: alone}}
@@ -209,7 +210,7 @@ metadata: {name: alone}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app: alone}}}
 ",
     );
-    says(
+    assert_output(
         &mut cluster,
         "describe pdb alone",
         &[

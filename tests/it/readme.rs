@@ -1,9 +1,9 @@
-//! The docs are true: their commands are run, and they name every lesson, function, fault and page.
+//! Documentation tests: the commands run, and every lesson, function, fault and page is listed.
 
 use std::ffi::OsString;
 
 fn podlab(line: &str) -> (u8, String, String) {
-    // What stands between single quotes is one argument.
+    // Single-quoted text is one argument.
     let pieces = line.split('\'').enumerate();
     let words =
         pieces.flat_map(|(index, piece)| if index % 2 == 1 { vec![piece] } else { piece.split_whitespace().collect() });
@@ -13,16 +13,16 @@ fn podlab(line: &str) -> (u8, String, String) {
     (code, String::from_utf8_lossy(&out).into_owned(), String::from_utf8_lossy(&err).into_owned())
 }
 
-fn page(name: &str) -> String {
+fn read_page(name: &str) -> String {
     std::fs::read_to_string(std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(name)).unwrap()
 }
 
-/// They end with 1: a Pod that stays Pending, a request that does not arrive.
-const SHOW_A_FAILURE: [&str; 2] = ["podlab run pending-cpu", "podlab trace --in service --from pod/early http://web"];
+/// These exit with 1: a Pod stays Pending, a request is lost.
+const EXPECTED_TO_FAIL: [&str; 2] = ["podlab run pending-cpu", "podlab trace --in service --from pod/early http://web"];
 
 #[test]
 fn every_command_of_the_page_does_what_it_says() {
-    let text = page("docs/commands.md");
+    let text = read_page("docs/commands.md");
     // Every second piece between fences is code.
     let code = text.split("```").skip(1).step_by(2);
     let commands: Vec<&str> = code.flat_map(str::lines).filter(|line| line.starts_with("podlab ")).collect();
@@ -33,7 +33,7 @@ fn every_command_of_the_page_does_what_it_says() {
     for command in commands.iter().filter(|command| !command.starts_with("podlab test")) {
         let smaller = command.replace("lesson.svg", &picture).replace("--nodes 100 --pods 3000", "--nodes 5 --pods 20");
         let (code, out, err) = podlab(&smaller);
-        let expected = u8::from(SHOW_A_FAILURE.contains(command));
+        let expected = u8::from(EXPECTED_TO_FAIL.contains(command));
         assert_eq!(code, expected, "{command}\n{out}\n{err}");
         assert!(!out.is_empty(), "{command}");
     }
@@ -41,7 +41,7 @@ fn every_command_of_the_page_does_what_it_says() {
 
 #[test]
 fn every_lesson_is_named() {
-    let lessons = page("docs/lessons.md");
+    let lessons = read_page("docs/lessons.md");
     for scenario in podlab::scenario::catalog::all().unwrap() {
         assert!(lessons.contains(&format!("| `{}` |", scenario.name())), "{} is missing", scenario.name());
     }
@@ -77,12 +77,12 @@ fn every_link_leads_somewhere() {
         std::fs::read_dir(folder).unwrap().map(|entry| format!("docs/{}", entry.unwrap().file_name().display())),
     );
     for name in &pages {
-        for link in page(name).split("](").skip(1).map(|rest| rest.split([')', '#']).next().unwrap()) {
+        for link in read_page(name).split("](").skip(1).map(|rest| rest.split([')', '#']).next().unwrap()) {
             let target = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(name).with_file_name(link);
             assert!(link.is_empty() || link.starts_with("https://") || target.exists(), "{name} links to {link}");
         }
     }
-    let readme = page("README.md");
+    let readme = read_page("README.md");
     for name in pages.iter().skip(1) {
         assert!(readme.contains(&format!("({name})")), "README does not name {name}");
     }
@@ -90,7 +90,7 @@ fn every_link_leads_somewhere() {
 
 #[test]
 fn authors_find_every_function_and_fault() {
-    let scenarios = page("docs/scenarios.md");
+    let scenarios = read_page("docs/scenarios.md");
     for function in podlab::scenario::goal::FUNCTIONS {
         assert!(scenarios.contains(&format!("| `{}` | {} |", function.usage, function.about)), "{}", function.usage);
     }
@@ -106,7 +106,7 @@ fn authors_find_every_function_and_fault() {
 fn the_scenario_of_the_page_works() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("first.yaml");
-    let text = page("docs/scenarios.md");
+    let text = read_page("docs/scenarios.md");
     std::fs::write(&file, text.split("```yaml\n").nth(1).unwrap().split("```").next().unwrap()).unwrap();
     let (code, out, err) = podlab(&format!("podlab test {}", file.display()));
     assert_eq!(code, 0, "{out}{err}");

@@ -1,11 +1,11 @@
-//! A node that is full by what was asked for and idle, and one that is busy though nobody asked: where the next Pod goes, by
-//! requests and by real use.
+//! Scheduling by requests versus by measured usage (the `RealUse` plugin), with one node reserved but idle and one busy without
+//! requests.
 
 use podlab::cluster::{Addon, Cluster};
 use podlab::engine::{SimDuration, SimTime};
 use serde_json::json;
 
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
 fn two_schedulers() -> Cluster {
     let by_use =
@@ -17,10 +17,18 @@ fn two_schedulers() -> Cluster {
         spec.scheduler = Some(podlab::model::from_value(configuration).unwrap());
     });
     cluster.run_until(SimTime::from_secs(60));
-    let asks = "{name: asks, image: podlab/idle, resources: {requests: {cpu: '3'}}}";
-    let works = "{name: works, image: podlab/cpu-hog, env: [{name: CPU, value: 3500m}]}";
-    run(&mut cluster, "reserved", &format!("nodeSelector: {{kubernetes.io/hostname: node-1}}, containers: [{asks}]"));
-    run(&mut cluster, "greedy", &format!("nodeSelector: {{kubernetes.io/hostname: node-2}}, containers: [{works}]"));
+    let idle = "{name: asks, image: podlab/idle, resources: {requests: {cpu: '3'}}}";
+    let busy = "{name: works, image: podlab/cpu-hog, env: [{name: CPU, value: 3500m}]}";
+    create_pod(
+        &mut cluster,
+        "reserved",
+        &format!("nodeSelector: {{kubernetes.io/hostname: node-1}}, containers: [{idle}]"),
+    );
+    create_pod(
+        &mut cluster,
+        "greedy",
+        &format!("nodeSelector: {{kubernetes.io/hostname: node-2}}, containers: [{busy}]"),
+    );
     wait(&mut cluster, 120);
     cluster
 }
@@ -29,15 +37,15 @@ fn wait(cluster: &mut Cluster, secs: u64) {
     cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
-fn run(cluster: &mut Cluster, name: &str, spec: &str) {
+fn create_pod(cluster: &mut Cluster, name: &str, spec: &str) {
     let text = format!("apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}}}\nspec: {{{spec}}}\n");
-    assert_eq!(kubectl_reading(cluster, "apply -f -", Some(&text)), format!("pod/{name} created\n"));
+    assert_eq!(kubectl_with_stdin(cluster, "apply -f -", Some(&text)), format!("pod/{name} created\n"));
 }
 
-/// The node to which a scheduler brings a small Pod.
-fn placed(cluster: &mut Cluster, name: &str, scheduler: &str) -> String {
+/// Creates a small Pod for `scheduler` and returns its node.
+fn schedule_pod(cluster: &mut Cluster, name: &str, scheduler: &str) -> String {
     let container = "{name: app, image: podlab/idle, resources: {requests: {cpu: 100m, memory: 64Mi}}}";
-    run(cluster, name, &format!("schedulerName: {scheduler}, containers: [{container}]"));
+    create_pod(cluster, name, &format!("schedulerName: {scheduler}, containers: [{container}]"));
     wait(cluster, 5);
     kubectl(cluster, &format!("get pod {name} -o jsonpath={{.spec.nodeName}}"))
 }
@@ -47,17 +55,17 @@ fn by_requests_the_busy_node_is_chosen_and_by_use_the_idle_one() {
     let mut cluster = two_schedulers();
     let top = kubectl(&mut cluster, "top nodes --no-headers");
     assert!(top.lines().any(|line| line.starts_with("node-2") && line.contains("35")), "{top}");
-    assert_eq!(placed(&mut cluster, "by-requests", "default-scheduler"), "node-2");
-    // The scheduler's account may not ask for metrics of nodes: to it they are unmeasured.
-    assert_eq!(placed(&mut cluster, "blind", "by-use"), "node-2");
+    assert_eq!(schedule_pod(&mut cluster, "by-requests", "default-scheduler"), "node-2");
+    // The scheduler has no permission to read node metrics yet.
+    assert_eq!(schedule_pod(&mut cluster, "blind", "by-use"), "node-2");
     for line in [
         "create clusterrole node-metrics --verb=get,list --resource=nodes.metrics.k8s.io",
         "create clusterrolebinding node-metrics --clusterrole=node-metrics --user=system:kube-scheduler",
     ] {
-        let said = kubectl(&mut cluster, line);
-        assert!(said.ends_with(" created\n"), "{said}");
+        let output = kubectl(&mut cluster, line);
+        assert!(output.ends_with(" created\n"), "{output}");
     }
     wait(&mut cluster, 45);
-    assert_eq!(placed(&mut cluster, "by-use", "by-use"), "node-1");
-    assert_eq!(placed(&mut cluster, "by-requests-again", "default-scheduler"), "node-2");
+    assert_eq!(schedule_pod(&mut cluster, "by-use", "by-use"), "node-1");
+    assert_eq!(schedule_pod(&mut cluster, "by-requests-again", "default-scheduler"), "node-2");
 }

@@ -13,7 +13,7 @@ fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
     session.run_for(SimDuration::from_secs(7));
     session.kubectl("create deployment extra --image=nginx --replicas=3");
     session.run_for(SimDuration::from_millis(1_234));
-    let node = session.cluster().workers().last().map(|worker| worker.name.to_string()).unwrap();
+    let node = session.cluster().nodes().last().map(|worker| worker.name.to_string()).unwrap();
     session.fault(Fault::NodeDown { node: node.clone() }).unwrap();
     session.run_for(SimDuration::from_secs(65));
     session.fault(Fault::NodeUp { node }).unwrap();
@@ -26,8 +26,8 @@ fn the_same_run_twice_has_the_same_history() {
     for scenario in catalog::all().unwrap() {
         for seed in [1, 7] {
             let (first, second) = (history(play(&scenario, seed).cluster()), history(play(&scenario, seed).cluster()));
-            let parted = first.first_divergence(&second).map(|parting| parting.to_string());
-            assert_eq!(parted, None, "{} with seed {seed}", scenario.name());
+            let divergence = first.first_divergence(&second).map(|point| point.to_string());
+            assert_eq!(divergence, None, "{} with seed {seed}", scenario.name());
         }
     }
 }
@@ -41,8 +41,8 @@ fn looking_back_shows_the_past_and_rewinding_goes_there() {
     session.look_at(middle);
     assert_eq!(session.now(), middle);
     let past = history(session.cluster());
-    let upto: Vec<_> = whole.marks().iter().filter(|mark| mark.at <= middle).collect();
-    assert_eq!(past.marks().iter().collect::<Vec<_>>(), upto);
+    let upto: Vec<_> = whole.entries().iter().filter(|mark| mark.at <= middle).collect();
+    assert_eq!(past.entries().iter().collect::<Vec<_>>(), upto);
     session.look_at_present();
     assert_eq!(history(session.cluster()).first_divergence(&whole), None);
 
@@ -50,7 +50,7 @@ fn looking_back_shows_the_past_and_rewinding_goes_there() {
     session.rewind(middle);
     assert_eq!(session.present(), middle);
     let mut fork = session.fork();
-    // Without the inputs that were cut away the future is another one.
+    // Rewinding dropped the later inputs, so the history diverges.
     fork.run_until(end);
     assert!(history(fork.cluster()).first_divergence(&whole).is_some());
     assert_eq!(session.present(), middle);

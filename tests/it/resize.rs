@@ -1,15 +1,15 @@
-//! In-place resize: what the API refuses, what the node promises, what the container gets, and who waits meanwhile.
+//! Tests of in-place Pod resize: validation, allocation, restarts and deferral.
 
 use podlab::cluster::{Cluster, NodePool};
 use podlab::engine::{SimDuration, SimTime};
 
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
 /// One node of four CPUs and 8Gi, and a Pod on it.
-fn with(manifests: &str) -> Cluster {
+fn cluster_with_pods(manifests: &str) -> Cluster {
     let mut cluster = cluster_with(1, 1, 1, |spec| spec.nodes = vec![NodePool { count: 1, ..NodePool::default() }]);
     cluster.run_until(SimTime::from_secs(25));
-    let applied = kubectl_reading(&mut cluster, "apply -f -", Some(manifests));
+    let applied = kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
     assert!(applied.lines().all(|line| line.ends_with(" created")), "{applied}");
     wait(&mut cluster, 15);
     cluster
@@ -26,12 +26,12 @@ fn pod(name: &str, resources: &str, more: &str) -> String {
     )
 }
 
-/// Asks for other resources of the container `app`.
+/// Resizes the container `app`.
 fn resize(cluster: &mut Cluster, name: &str, resources: &str) -> String {
     let patch = format!("{{\"spec\":{{\"containers\":[{{\"name\":\"app\",\"resources\":{resources}}}]}}}}");
-    let said = kubectl(cluster, &format!("patch pod {name} --subresource resize --patch '{patch}'"));
+    let output = kubectl(cluster, &format!("patch pod {name} --subresource resize --patch '{patch}'"));
     wait(cluster, 5);
-    said
+    output
 }
 
 fn field(cluster: &mut Cluster, name: &str, path: &str) -> String {
@@ -42,23 +42,23 @@ fn events(cluster: &mut Cluster, reason: &str) -> String {
     let columns = "custom-columns=R:.reason,M:.message";
     let all = kubectl(cluster, &format!("get events --no-headers --sort-by=.metadata.creationTimestamp -o {columns}"));
     let lines = all.lines().filter(|line| line.starts_with(reason)).filter_map(|line| line.split_once(' '));
-    lines.fold(String::new(), |text, (reason, said)| text + reason + ": " + said.trim() + "\n")
+    lines.fold(String::new(), |text, (reason, output)| text + reason + ": " + output.trim() + "\n")
 }
 
 const SMALL: &str = "{requests: {cpu: 500m, memory: 64Mi}, limits: {cpu: '1', memory: 128Mi}}";
 
 #[test]
 fn more_cpu_comes_without_a_restart() {
-    let mut cluster = with(&pod("web", SMALL, ""));
+    let mut cluster = cluster_with_pods(&pod("web", SMALL, ""));
     assert_eq!(resize(&mut cluster, "web", r#"{"requests":{"cpu":"800m"}}"#), "pod/web patched\n");
     let status = ".status.containerStatuses[0]";
     assert_eq!(field(&mut cluster, "web", &format!("{status}.restartCount")), "0");
     assert_eq!(field(&mut cluster, "web", &format!("{status}.resources.requests.cpu")), "800m");
     assert_eq!(field(&mut cluster, "web", &format!("{status}.allocatedResources.cpu")), "800m");
-    let told = r#"{"containers":[{"name":"app","resources":{"limits":{"cpu":"1","memory":"128Mi"},"requests":{"cpu":"800m","memory":"64Mi"}}}],"generation":2}"#;
+    let details = r#"{"containers":[{"name":"app","resources":{"limits":{"cpu":"1","memory":"128Mi"},"requests":{"cpu":"800m","memory":"64Mi"}}}],"generation":2}"#;
     assert_eq!(
         events(&mut cluster, "Resize"),
-        format!("ResizeStarted: Pod resize started: {told}\nResizeCompleted: Pod resize completed: {told}\n")
+        format!("ResizeStarted: Pod resize started: {details}\nResizeCompleted: Pod resize completed: {details}\n")
     );
     assert!(!field(&mut cluster, "web", ".status.conditions").contains("PodResize"));
     assert!(kubectl(&mut cluster, "describe node node-1").contains("cpu                800m (20%)"));
@@ -67,7 +67,7 @@ fn more_cpu_comes_without_a_restart() {
 #[test]
 fn memory_may_need_a_restart_if_the_pod_says_so() {
     let policy = "    resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]\n";
-    let mut cluster = with(&pod("web", SMALL, policy));
+    let mut cluster = cluster_with_pods(&pod("web", SMALL, policy));
     resize(&mut cluster, "web", r#"{"limits":{"memory":"256Mi"}}"#);
     assert_eq!(events(&mut cluster, "Killing"), "Killing: Container app resize requires restart\n");
     assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].restartCount"), "1");
@@ -80,7 +80,7 @@ fn memory_may_need_a_restart_if_the_pod_says_so() {
 #[test]
 fn what_does_not_fit_waits_until_somebody_leaves() {
     let three = "{requests: {cpu: '3'}}";
-    let mut cluster = with(&(pod("web", SMALL, "") + &pod("big", three, "")));
+    let mut cluster = cluster_with_pods(&(pod("web", SMALL, "") + &pod("big", three, "")));
     resize(&mut cluster, "web", r#"{"requests":{"cpu":"2"},"limits":{"cpu":"2"}}"#);
     let why = "Node didn't have enough resource: cpu, requested: 2000, used: 3000, capacity: 4000";
     let condition = ".status.conditions[?(@.type==\"PodResizePending\")]";
@@ -88,8 +88,8 @@ fn what_does_not_fit_waits_until_somebody_leaves() {
     assert_eq!(field(&mut cluster, "web", &format!("{condition}.message")), why);
     assert_eq!(field(&mut cluster, "web", ".status.containerStatuses[0].allocatedResources.cpu"), "500m");
     assert!(events(&mut cluster, "ResizeDeferred").contains(&format!("\"generation\":2,\"error\":\"{why}\"}}")));
-    // What is wanted counts for the scheduler: nothing else gets in between.
-    kubectl_reading(&mut cluster, "apply -f -", Some(&pod("other", "{requests: {cpu: 100m}}", "")));
+    // The scheduler counts the desired requests, so no other Pod takes the capacity.
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&pod("other", "{requests: {cpu: 100m}}", "")));
     wait(&mut cluster, 5);
     assert_eq!(field(&mut cluster, "other", ".status.phase"), "Pending");
     kubectl(&mut cluster, "delete pod big");
@@ -101,7 +101,7 @@ fn what_does_not_fit_waits_until_somebody_leaves() {
 
 #[test]
 fn a_wish_that_is_taken_back_leaves_nothing_behind() {
-    let mut cluster = with(&(pod("web", SMALL, "") + &pod("big", "{requests: {cpu: '3'}}", "")));
+    let mut cluster = cluster_with_pods(&(pod("web", SMALL, "") + &pod("big", "{requests: {cpu: '3'}}", "")));
     resize(&mut cluster, "web", r#"{"requests":{"cpu":"2"},"limits":{"cpu":"2"}}"#);
     assert!(field(&mut cluster, "web", ".status.conditions").contains("PodResizePending"));
     resize(&mut cluster, "web", r#"{"requests":{"cpu":"500m"},"limits":{"cpu":"1"}}"#);
@@ -111,7 +111,7 @@ fn a_wish_that_is_taken_back_leaves_nothing_behind() {
 
 #[test]
 fn the_api_refuses_what_no_node_could_do() {
-    let mut cluster = with(&pod("web", SMALL, ""));
+    let mut cluster = cluster_with_pods(&pod("web", SMALL, ""));
     let mut refused = |resources: &str| resize(&mut cluster, "web", resources);
     assert_eq!(
         refused(r#"{"requests":{"cpu":"20"},"limits":{"cpu":"20"}}"#),
@@ -158,7 +158,7 @@ spec:
     env: [{name: START, value: 100Mi}, {name: TO, value: 200Mi}, {name: OVER, value: 1s}]
     resources: {requests: {memory: 100Mi}, limits: {memory: 512Mi}}
 ";
-    let mut cluster = with(hog);
+    let mut cluster = cluster_with_pods(hog);
     resize(&mut cluster, "hog", r#"{"limits":{"memory":"128Mi"}}"#);
     let error = field(&mut cluster, "hog", ".status.conditions[?(@.type==\"PodResizeInProgress\")].message");
     assert_eq!(

@@ -1,4 +1,4 @@
-//! The legacy `kubectl rolling-update`, transcript by transcript.
+//! Transcript tests of the legacy `kubectl rolling-update`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use podlab::cluster::{Cluster, Input};
 use podlab::engine::{SimDuration, SimTime};
 use podlab::network::LoadSpec;
 
-use crate::ha::{cluster, kubectl, kubectl_reading};
+use crate::ha::{cluster, kubectl, kubectl_with_stdin};
 
 const FIRST_LINES: &str = "\
 Command \"rolling-update\" is deprecated, use \"rollout\" instead
@@ -32,10 +32,10 @@ metadata: {name: web}
 spec: {selector: {app: nginx}, ports: [{port: 80}]}
 ";
 
-fn begun() -> Cluster {
+fn cluster_with_old_controller() -> Cluster {
     let mut cluster = cluster(1, 2, 1);
     cluster.run_until(SimTime::from_secs(25));
-    kubectl_reading(&mut cluster, "apply -f -", Some(OLD));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(OLD));
     wait(&mut cluster, 20);
     cluster
 }
@@ -44,15 +44,15 @@ fn wait(cluster: &mut Cluster, secs: u64) {
     cluster.run_until(cluster.now() + SimDuration::from_secs(secs));
 }
 
-/// Types a line and gives the command ten minutes.
-fn typed(cluster: &mut Cluster, line: &str) -> String {
+/// Runs a command with a timeout of ten minutes.
+fn run_command(cluster: &mut Cluster, line: &str) -> String {
     let number = start(cluster, line, None);
     let end = cluster.now() + SimDuration::from_secs(600);
     while cluster.outcome_of(number).is_none() && cluster.now() < end {
         assert!(cluster.step());
     }
     let (code, text) = cluster.outcome_of(number).unwrap();
-    let text = short(text);
+    let text = mask_hashes(text);
     let text = text.strip_prefix(FIRST_LINES).unwrap_or(&text);
     if code == 0 { text.to_owned() } else { format!("{text}[exit {code}]\n") }
 }
@@ -65,30 +65,30 @@ fn start(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> u64 {
 }
 
 /// Thirty-two hexadecimal digits become `HASH`.
-fn short(text: &str) -> String {
+fn mask_hashes(text: &str) -> String {
     let is_digit = |letter: char| letter.is_ascii_digit() || ('a'..='f').contains(&letter);
-    let mut said = String::new();
+    let mut output = String::new();
     let mut rest = text;
     while let Some(letter) = rest.chars().next() {
         let digits = rest.find(|letter| !is_digit(letter)).unwrap_or(rest.len());
         if digits == 32 {
-            said.push_str("HASH");
+            output.push_str("HASH");
         } else if digits > 0 {
-            said.push_str(&rest[..digits]);
+            output.push_str(&rest[..digits]);
         } else {
-            said.push(letter);
+            output.push(letter);
         }
         rest = &rest[digits.max(if digits == 0 { letter.len_utf8() } else { digits })..];
     }
-    said
+    output
 }
 
 #[test]
 fn another_image_under_the_old_name() {
-    let mut cluster = begun();
-    let said = typed(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=10s");
+    let mut cluster = cluster_with_old_controller();
+    let output = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=10s");
     assert_eq!(
-        said,
+        output,
         "\
 Created my-nginx-HASH
 Scaling up my-nginx-HASH from 0 to 2, scaling down my-nginx from 2 to 0 (keep 2 pods available, don't exceed 3 pods)
@@ -106,13 +106,13 @@ replicationcontroller/my-nginx rolling updated
     let plain = left.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(plain.contains("my-nginx 2 2 2") && plain.contains("nginx:1.27"), "{left}");
     assert_eq!(kubectl(&mut cluster, "get pods -o name").lines().count(), 2, "its Pods were adopted");
-    let notes = kubectl(&mut cluster, "get rc my-nginx -o jsonpath={.metadata.annotations}");
-    assert!(!notes.contains("update-source-id") && !notes.contains("desired-replicas"), "{notes}");
+    let annotations = kubectl(&mut cluster, "get rc my-nginx -o jsonpath={.metadata.annotations}");
+    assert!(!annotations.contains("update-source-id") && !annotations.contains("desired-replicas"), "{annotations}");
 }
 
 #[test]
 fn no_request_is_lost_when_every_step_waits_for_readiness() {
-    let mut cluster = begun();
+    let mut cluster = cluster_with_old_controller();
     let load = cluster.add_load(LoadSpec {
         name: "visitors".into(),
         host: "web.default".into(),
@@ -121,7 +121,7 @@ fn no_request_is_lost_when_every_step_waits_for_readiness() {
         rate: 20,
         timeout: SimDuration::from_secs(2),
         namespace: "default".into(),
-        stand: podlab::network::LoadStand::Node("node-1".into()),
+        stand: podlab::network::LoadSource::Node("node-1".into()),
         ..LoadSpec::default()
     });
     cluster.submit(Input::StartLoad { load });
@@ -130,13 +130,13 @@ fn no_request_is_lost_when_every_step_waits_for_readiness() {
     let patch = "patch rc my-nginx -p {\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"nginx\",\
                  \"lifecycle\":{\"preStop\":{\"sleep\":{\"seconds\":5}}}}]}}}}";
     assert_eq!(kubectl(&mut cluster, &patch.replace('"', "\\\"")), "replicationcontroller/my-nginx patched\n");
-    let hasty = typed(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=1s");
+    let hasty = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.27 --update-period=1s");
     assert!(hasty.ends_with("replicationcontroller/my-nginx rolling updated\n"), "{hasty}");
     let lost_at_first = cluster.loads()[load].since(since).lost();
-    // The first Pods had no preStop hook; those that go now wait until every proxy has forgotten them.
+    // The first Pods had no preStop hook; these wait until every kube-proxy has removed them.
     let since = cluster.now();
-    let said = typed(&mut cluster, "rolling-update my-nginx --image=nginx:1.26 --update-period=10s");
-    assert!(said.ends_with("replicationcontroller/my-nginx rolling updated\n"), "{said}");
+    let output = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.26 --update-period=10s");
+    assert!(output.ends_with("replicationcontroller/my-nginx rolling updated\n"), "{output}");
     wait(&mut cluster, 40);
     let run = cluster.loads()[load].since(since);
     assert!(run.total() > 1000 && run.lost() == 0, "{run:?}");
@@ -145,14 +145,14 @@ fn no_request_is_lost_when_every_step_waits_for_readiness() {
 
 #[test]
 fn an_update_that_was_broken_off_is_resumed_or_rolled_back() {
-    let mut cluster = begun();
+    let mut cluster = cluster_with_old_controller();
     let update = "rolling-update my-nginx --image=nginx:1.27 --update-period=10s";
     let number = start(&mut cluster, update, None);
     wait(&mut cluster, 15);
     cluster.submit(Input::Interrupt { invocation: number });
     wait(&mut cluster, 10);
     assert_eq!(cluster.outcome_of(number).unwrap().0, 130);
-    let other = typed(&mut cluster, "rolling-update my-nginx --image=nginx:1.28");
+    let other = run_command(&mut cluster, "rolling-update my-nginx --image=nginx:1.28");
     assert_eq!(
         other,
         "error: Found existing in-progress update to image (nginx:1.27).\n\
@@ -160,7 +160,7 @@ fn an_update_that_was_broken_off_is_resumed_or_rolled_back() {
     );
     let mut fork = cluster.clone();
     assert_eq!(
-        typed(&mut cluster, update),
+        run_command(&mut cluster, update),
         "\
 Found existing update in progress (my-nginx-HASH), resuming.
 Continuing update with existing controller my-nginx-HASH.
@@ -173,7 +173,7 @@ replicationcontroller/my-nginx rolling updated
 "
     );
     assert_eq!(
-        typed(&mut fork, "rolling-update my-nginx --rollback --update-period=10s"),
+        run_command(&mut fork, "rolling-update my-nginx --rollback --update-period=10s"),
         "\
 Setting \"my-nginx\" replicas to 2
 Continuing update with existing controller my-nginx.
@@ -190,11 +190,11 @@ replicationcontroller/my-nginx rolling updated
 
 #[test]
 fn an_image_that_does_not_exist_stops_the_update_before_anything_is_lost() {
-    let mut cluster = begun();
-    let said =
-        typed(&mut cluster, "rolling-update my-nginx web-v2 --image=nginx:nope --update-period=5s --timeout=20s");
+    let mut cluster = cluster_with_old_controller();
+    let output =
+        run_command(&mut cluster, "rolling-update my-nginx web-v2 --image=nginx:nope --update-period=5s --timeout=20s");
     assert_eq!(
-        said,
+        output,
         "\
 Created web-v2
 Scaling up web-v2 from 0 to 2, scaling down my-nginx from 2 to 0 (keep 2 pods available, don't exceed 3 pods)
@@ -210,7 +210,7 @@ error: timed out waiting for any update progress to be made
 
 #[test]
 fn a_controller_from_a_file_must_differ_in_a_label() {
-    let mut cluster = begun();
+    let mut cluster = cluster_with_old_controller();
     let mut refused = |line: &str, stdin: Option<&str>| {
         let number = start(&mut cluster, line, stdin);
         while cluster.outcome_of(number).is_none() {

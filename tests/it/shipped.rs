@@ -1,10 +1,10 @@
-//! The program as it is shipped: transcripts of it, and proof that the tests do not give it features that users lack.
+//! Transcript tests of the shipped binary, and a check that dev-dependencies enable no extra Cargo features.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The gate builds the program without dev-dependencies and names it here.
+/// `PODLAB_SHIPPED` names a binary that was built without dev-dependencies.
 #[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
 fn program() -> PathBuf {
     std::env::var_os("PODLAB_SHIPPED").map_or_else(|| PathBuf::from(env!("CARGO_BIN_EXE_podlab")), PathBuf::from)
@@ -12,15 +12,15 @@ fn program() -> PathBuf {
 
 /// Runs every line behind `$ ` in a real shell and compares what it prints with the lines below.
 #[cfg(unix)]
-fn play(transcript: &str) {
+fn assert_transcript(transcript: &str) {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("rewrite.yaml"), include_str!("shipped/rewrite.yaml")).unwrap();
     std::os::unix::fs::symlink(program(), folder.path().join("podlab")).unwrap();
     let mut printed = String::new();
     for line in transcript.lines().filter_map(|line| line.strip_prefix("$ ")) {
-        let ran =
+        let output =
             Command::new("sh").args(["-c", &format!("PATH=.:$PATH; {line}")]).current_dir(&folder).output().unwrap();
-        let text = [ran.stdout, ran.stderr].concat();
+        let text = [output.stdout, output.stderr].concat();
         printed += &format!("$ {line}\n{}", String::from_utf8(text).unwrap());
     }
     assert_eq!(printed, transcript);
@@ -29,7 +29,7 @@ fn play(transcript: &str) {
 #[test]
 #[cfg(unix)]
 fn containers_know_letters_and_expressions() {
-    play(
+    assert_transcript(
         "\
 $ podlab sh -c 'echo Ready | grep -i ready'
 +0.000s   out     Ready
@@ -52,7 +52,7 @@ $ podlab sh --dialect bash -c '[[ Node-7 =~ ^[[:alpha:]]+-([0-9])$ ]] && echo ${
 #[test]
 #[cfg(unix)]
 fn an_ingress_rewrites_a_path_whatever_its_case() {
-    play(
+    assert_transcript(
         "\
 $ podlab kubectl --in rewrite.yaml --at 40s -- exec web -- curl -s http://ingress-nginx-controller.ingress-nginx/API/ | grep title
 <title>Welcome to nginx!</title>
@@ -65,7 +65,7 @@ asked for /
 #[test]
 #[cfg(unix)]
 fn a_lesson_is_solved() {
-    play(
+    assert_transcript(
         "\
 $ podlab run pending-cpu --solution lower-web > story.txt; echo $?; tail -n 1 story.txt
 0
@@ -78,7 +78,7 @@ lesson.svg
 
 /// The features of every package, as `cargo tree` lists them.
 fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
-    let ran = Command::new(env!("CARGO"))
+    let output = Command::new(env!("CARGO"))
         .args([
             "tree",
             "--workspace",
@@ -94,16 +94,16 @@ fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
         .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")))
         .output()
         .unwrap();
-    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let mut found: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-    for line in String::from_utf8(ran.stdout).unwrap().lines() {
+    for line in String::from_utf8(output.stdout).unwrap().lines() {
         let Some((package, features)) = line.trim_end_matches(" (*)").split_once('|') else { continue };
         found.entry(package.to_owned()).or_default().extend(features.split(',').map(str::to_owned));
     }
     found
 }
 
-/// Else the tests prove something about another program; and `cargo test` compiles again what `cargo run` has compiled.
+/// Otherwise the tests would exercise a different build, and `cargo test` would recompile what `cargo run` compiled.
 #[test]
 fn tests_add_no_features_to_what_is_shipped() {
     let (shipped, tested) = (features("normal,build"), features("normal,build,dev"));

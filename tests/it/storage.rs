@@ -1,4 +1,4 @@
-//! Claims, disks and what lies on them, in a whole cluster.
+//! Tests of persistent volumes and their data in a whole cluster.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,12 +8,12 @@ use podlab::engine::trace::Recording;
 use podlab::engine::{Seed, SimDuration};
 use podlab::machine::Catalogue;
 
-struct Lab {
+struct Harness {
     cluster: Cluster,
     next: u64,
 }
 
-impl Lab {
+impl Harness {
     fn new() -> Self {
         let spec = ClusterSpec {
             control_planes: 1,
@@ -23,9 +23,9 @@ impl Lab {
         };
         let catalogue = Arc::new(Catalogue::built_in().unwrap());
         let cluster = Cluster::boot(spec, catalogue, Seed(1), Recording::On).unwrap();
-        let mut lab = Self { cluster, next: 1 };
-        lab.wait(25);
-        lab
+        let mut harness = Self { cluster, next: 1 };
+        harness.wait(25);
+        harness
     }
 
     fn wait(&mut self, seconds: u64) {
@@ -86,32 +86,32 @@ spec:
 
 #[test]
 fn a_disk_is_made_attached_filled_and_moved_with_what_lies_on_it() {
-    let mut lab = Lab::new();
-    lab.apply(CLAIM);
-    lab.wait(5);
-    let nodes = lab.kubectl("get nodes -o name");
+    let mut harness = Harness::new();
+    harness.apply(CLAIM);
+    harness.wait(5);
+    let nodes = harness.kubectl("get nodes -o name");
     let names: Vec<String> = nodes.lines().map(|line| line.trim_start_matches("node/").to_owned()).collect();
-    let mut transcript = lab.kubectl("get pvc");
-    lab.apply(&pod(
+    let mut transcript = harness.kubectl("get pvc");
+    harness.apply(&pod(
         "one",
         &names[0],
         "echo hello > /d/file; dd if=/dev/zero of=/d/big bs=1000000 count=2; ls /d; rm /d/big",
     ));
-    lab.wait(20);
-    transcript += &lab.kubectl("get pod,pvc");
-    transcript += &lab.kubectl("logs one");
-    lab.apply(&pod("two", &names[1], "cat /d/file"));
-    lab.wait(10);
-    transcript += &lab.kubectl("get pod two");
-    lab.kubectl("delete pod one --wait=false");
-    lab.wait(60);
-    transcript += &lab.kubectl("get pods");
-    transcript += &lab.kubectl("logs two");
+    harness.wait(20);
+    transcript += &harness.kubectl("get pod,pvc");
+    transcript += &harness.kubectl("logs one");
+    harness.apply(&pod("two", &names[1], "cat /d/file"));
+    harness.wait(10);
+    transcript += &harness.kubectl("get pod two");
+    harness.kubectl("delete pod one --wait=false");
+    harness.wait(60);
+    transcript += &harness.kubectl("get pods");
+    transcript += &harness.kubectl("logs two");
     for name in ["data", "one", "two"] {
         let events = format!(
             "get events --field-selector involvedObject.name={name} -o custom-columns=WHAT:.reason,TEXT:.message"
         );
-        transcript += &lab.kubectl(&events);
+        transcript += &harness.kubectl(&events);
     }
     let volume = transcript.split_whitespace().find(|word| word.starts_with("pvc-")).unwrap().to_owned();
     insta::assert_snapshot!(transcript.replace(&volume, "pvc-<uid>"), @r#"
@@ -189,16 +189,16 @@ spec: {containers: [{name: cli, image: "redis:8", command: [sleep, infinity]}]}
 
 #[test]
 fn what_a_redis_was_told_through_its_service_outlives_its_pod() {
-    let mut lab = Lab::new();
-    lab.apply(CLAIM);
-    lab.apply(CACHE);
-    lab.wait(30);
-    assert_eq!(lab.kubectl("exec client -- redis-cli -h cache incr visits"), "1\n");
-    lab.kubectl("delete pod cache-0");
-    lab.wait(30);
-    assert_eq!(lab.kubectl("exec client -- redis-cli -h cache incr visits"), "2\n");
+    let mut harness = Harness::new();
+    harness.apply(CLAIM);
+    harness.apply(CACHE);
+    harness.wait(30);
+    assert_eq!(harness.kubectl("exec client -- redis-cli -h cache incr visits"), "1\n");
+    harness.kubectl("delete pod cache-0");
+    harness.wait(30);
+    assert_eq!(harness.kubectl("exec client -- redis-cli -h cache incr visits"), "2\n");
     // The client is a Redis image without a server.
-    let refused = lab.kubectl("exec client -- redis-cli ping");
+    let refused = harness.kubectl("exec client -- redis-cli ping");
     assert!(refused.starts_with("Could not connect to Redis at 127.0.0.1:6379: Connection refused\n"), "{refused}");
 }
 
@@ -228,19 +228,19 @@ spec:
 
 #[test]
 fn a_postgres_wants_a_folder_of_its_own_on_a_disk_and_keeps_its_rows_there() {
-    let mut lab = Lab::new();
-    lab.apply(&CLAIM[..CLAIM.rfind("---").unwrap()]);
-    lab.apply(DATABASE);
-    lab.wait(40);
-    let log = lab.kubectl("logs db");
+    let mut harness = Harness::new();
+    harness.apply(&CLAIM[..CLAIM.rfind("---").unwrap()]);
+    harness.apply(DATABASE);
+    harness.wait(40);
+    let log = harness.kubectl("logs db");
     assert!(log.contains("It contains a lost+found directory, perhaps due to it being a mount point."), "{log}");
     let below =
         DATABASE.replace("value: secret}", "value: secret}, {name: PGDATA, value: /var/lib/postgresql/data/pgdata}");
-    for (sql, said) in [("create table a(n int)", "CREATE TABLE\n"), ("select * from a", " n \n---\n(0 rows)\n\n")] {
-        lab.kubectl("delete pod db --now");
-        lab.apply(&below);
-        lab.wait(40);
+    for (sql, output) in [("create table a(n int)", "CREATE TABLE\n"), ("select * from a", " n \n---\n(0 rows)\n\n")] {
+        harness.kubectl("delete pod db --now");
+        harness.apply(&below);
+        harness.wait(40);
         let run = "run cli -i --rm --quiet --restart=Never --image=postgres:17 --env=PGPASSWORD=secret -- psql -h db -U postgres -c";
-        assert_eq!(lab.kubectl(&format!("{run} '{sql}'")), said);
+        assert_eq!(harness.kubectl(&format!("{run} '{sql}'")), output);
     }
 }

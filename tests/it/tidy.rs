@@ -1,4 +1,4 @@
-//! The house rules that a machine can check: which crate may use which, how large a file may be, what its first line says.
+//! Checks of source conventions: dependencies between crates, file length and module docs.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 /// The parts of a cluster that talk to each other through the API server alone.
 const COMPONENTS: &[&str] = &["scheduler", "controllers", "kubelet", "network", "storage", "monitoring"];
 
-/// No file may be longer; split along its nouns well before.
+/// Split a file by topic well before it reaches this length.
 const LINES_MAX: usize = 500;
 
-/// Long files that are allowed, each with its reason; empty on release day.
+/// Exceptions to the limit, each with its reason; must be empty for a release.
 const LONG_FILES: &[(&str, &str)] = &[];
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
@@ -30,55 +30,55 @@ fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// What a crate depends on, from its manifest; Cargo itself refuses circles.
+/// The workspace dependencies in a crate's manifest. Cargo itself rejects cycles.
 fn dependencies(name: &str) -> Vec<String> {
     let manifest = fs::read_to_string(root().join("src").join(name).join("Cargo.toml")).unwrap();
     let tables = manifest.split("\n[").filter(|table| table.starts_with("dependencies]"));
     tables.flat_map(str::lines).filter_map(|line| Some(line.split_once(".workspace")?.0.to_owned())).collect()
 }
 
-fn complain(complaints: &[String]) {
-    assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
+fn assert_no_violations(violations: &[String]) {
+    assert!(violations.is_empty(), "\n{}\n", violations.join("\n"));
 }
 
 #[test]
 fn components_never_use_each_other() {
-    let mut complaints = Vec::new();
+    let mut violations = Vec::new();
     for name in COMPONENTS {
         let used = dependencies(name);
         assert!(used.contains(&"podlab-model".to_owned()), "the manifest of {name} is read wrongly: {used:?}");
         for other in COMPONENTS.iter().filter(|other| used.contains(&format!("podlab-{other}"))) {
-            complaints.push(format!("src/{name} may not use {other}; talk through the API"));
+            violations.push(format!("src/{name} may not use {other}; talk through the API"));
         }
     }
-    complain(&complaints);
+    assert_no_violations(&violations);
 }
 
 #[test]
 fn only_the_model_uses_the_wire_types() {
-    let mut complaints = Vec::new();
+    let mut violations = Vec::new();
     for entry in fs::read_dir(root().join("src")).unwrap().map(|entry| entry.unwrap()) {
         let name = entry.file_name().to_string_lossy().into_owned();
         if entry.path().is_dir() && name != "model" && dependencies(&name).contains(&"k8s-openapi".to_owned()) {
-            complaints.push(format!("src/{name}: say podlab_model::core::…, not k8s_openapi"));
+            violations.push(format!("src/{name}: say podlab_model::core::…, not k8s_openapi"));
         }
     }
-    complain(&complaints);
+    assert_no_violations(&violations);
 }
 
 #[test]
 fn a_file_says_what_it_is_and_stays_small() {
-    let mut complaints = Vec::new();
+    let mut violations = Vec::new();
     for file in sources(&root().join("src")) {
         let relative = file.strip_prefix(root()).unwrap().display().to_string();
         let text = fs::read_to_string(&file).unwrap();
         if !text.starts_with("//!") {
-            complaints.push(format!("{relative}: begin with //! and say what it models"));
+            violations.push(format!("{relative}: begin with //! and say what it models"));
         }
         let lines = text.lines().count();
         if lines > LINES_MAX && !LONG_FILES.iter().any(|(name, _)| *name == relative) {
-            complaints.push(format!("{relative}: {lines} lines; split it along its nouns (tests into tests.rs first)"));
+            violations.push(format!("{relative}: {lines} lines; split it along its nouns (tests into tests.rs first)"));
         }
     }
-    complain(&complaints);
+    assert_no_violations(&violations);
 }

@@ -1,4 +1,4 @@
-//! Explanations: what a workload waits for, who goes first, who had to make room, who is missing.
+//! Tests of the `why` explanations: rollout status, deletion order, preemption and absent components.
 
 use podlab::cluster::{Cluster, ComponentName, Fault, Input};
 use podlab::engine::SimDuration;
@@ -10,7 +10,7 @@ use podlab::session::{
 };
 
 use crate::ha::kubectl;
-use crate::workloads::{minute_after, wait};
+use crate::workloads::{settled_cluster, wait};
 
 const WEB: &str = "apiVersion: apps/v1
 kind: Deployment
@@ -21,7 +21,7 @@ spec:
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: nginx}]}}
 ";
 
-fn about(cluster: &Cluster, kind: Kind, name: &str) -> Why {
+fn explain(cluster: &Cluster, kind: Kind, name: &str) -> Why {
     why(cluster, &ObjectKey::new(kind, "default", name))
 }
 
@@ -31,11 +31,11 @@ fn pods(cluster: &Cluster) -> Vec<String> {
 
 #[test]
 fn a_rollout_says_what_it_waits_for() {
-    let mut cluster = minute_after(WEB);
-    assert_eq!(about(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Complete));
+    let mut cluster = settled_cluster(WEB);
+    assert_eq!(explain(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Complete));
     kubectl(&mut cluster, "set image deployment/web web=nginx:nope");
     wait(&mut cluster, 20);
-    let Some(RolloutStatus::WaitsForNewPods(waiting)) = about(&cluster, Kind::Deployment, "web").standing else {
+    let Some(RolloutStatus::WaitsForNewPods(waiting)) = explain(&cluster, Kind::Deployment, "web").standing else {
         panic!("a rollout with an image that does not exist waits");
     };
     assert_eq!((waiting.updated, waiting.total, waiting.available), ((1, 3), (4, 4), (3, 3)));
@@ -43,23 +43,23 @@ fn a_rollout_says_what_it_waits_for() {
     assert!(waiting.pods[0].reason.contains("Image"), "{waiting:?}");
     kubectl(&mut cluster, "rollout pause deployment/web");
     wait(&mut cluster, 2);
-    assert_eq!(about(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Paused));
+    assert_eq!(explain(&cluster, Kind::Deployment, "web").standing, Some(RolloutStatus::Paused));
 }
 
 #[test]
 fn who_goes_first_is_known_before_and_after() {
-    let mut cluster = minute_after(WEB);
+    let mut cluster = settled_cluster(WEB);
     let names = pods(&cluster);
     kubectl(&mut cluster, &format!("annotate pod {} controller.kubernetes.io/pod-deletion-cost=-5", names[1]));
     wait(&mut cluster, 2);
     for (kind, name) in [(Kind::Deployment, "web"), (Kind::Pod, &*names[0])] {
-        let order = about(&cluster, kind, name).order;
+        let order = explain(&cluster, kind, name).order;
         assert_eq!(order[0], (names[1].clone(), Some(DeletionCriterion::DeletionCost)), "{order:?}");
         assert_eq!((order.len(), order[2].1), (3, None));
     }
     kubectl(&mut cluster, "scale deployment web --replicas=2");
     wait(&mut cluster, 1);
-    let chain = about(&cluster, Kind::Pod, &names[1]).chain;
+    let chain = explain(&cluster, Kind::Pod, &names[1]).chain;
     let text = format!("3 Pods, 2 wanted: deleting {} (DeletionCost)", names[1]);
     assert!(chain.iter().any(|link| *link.text == *text), "{chain:?}");
 }
@@ -93,23 +93,26 @@ value: 30
 ---
 ";
     let manifests = format!("{classes}{}{}{}", full("a", "middle"), full("b", "low"), full("c", "middle"));
-    let mut cluster = minute_after(&manifests);
-    let nodes = cluster.workers().len();
+    let mut cluster = settled_cluster(&manifests);
+    let nodes = cluster.nodes().len();
     assert_eq!(nodes, 3);
-    crate::ha::kubectl_reading(&mut cluster, "apply -f -", Some(&full("vip", "high")));
+    crate::ha::kubectl_with_stdin(&mut cluster, "apply -f -", Some(&full("vip", "high")));
     wait(&mut cluster, 3);
     for name in ["b", "vip"] {
-        let (preemptor, room) = about(&cluster, Kind::Pod, name).room.unwrap_or_else(|| panic!("{name} knows of room"));
-        assert_eq!((&*preemptor, &room.victims[..]), ("default/vip", &[("default/b".to_owned(), 10)][..]));
-        assert_eq!(room.rivals.len(), 2);
-        assert!(room.rivals.iter().all(|rival| rival.measure == PreemptionCriterion::HighestPriority));
+        let (preemptor, preemption) =
+            explain(&cluster, Kind::Pod, name).room.unwrap_or_else(|| panic!("{name} knows of room"));
+        assert_eq!((&*preemptor, &preemption.victims[..]), ("default/vip", &[("default/b".to_owned(), 10)][..]));
+        assert_eq!(preemption.rivals.len(), 2);
+        assert!(preemption.rivals.iter().all(|rival| rival.measure == PreemptionCriterion::HighestPriority));
     }
-    assert!(about(&cluster, Kind::Pod, "b").state.starts_with("PreemptionByScheduler: default-scheduler: preempting"));
+    assert!(
+        explain(&cluster, Kind::Pod, "b").state.starts_with("PreemptionByScheduler: default-scheduler: preempting")
+    );
 }
 
 #[test]
 fn whoever_would_have_to_act_and_does_not_is_named() {
-    let mut cluster = minute_after(WEB);
+    let mut cluster = settled_cluster(WEB);
     for component in [ComponentName::KubeScheduler, ComponentName::KubeControllerManager] {
         cluster.submit(Input::Fault(Fault::StopComponent { component, node: None }));
     }
@@ -118,11 +121,11 @@ fn whoever_would_have_to_act_and_does_not_is_named() {
     kubectl(&mut cluster, "scale deployment web --replicas=5");
     wait(&mut cluster, 5);
     assert_eq!(
-        about(&cluster, Kind::Pod, "lonely").absent,
+        explain(&cluster, Kind::Pod, "lonely").absent,
         Some(AbsentComponent::Component(ComponentName::KubeScheduler))
     );
     assert_eq!(
-        about(&cluster, Kind::Deployment, "web").absent,
+        explain(&cluster, Kind::Deployment, "web").absent,
         Some(AbsentComponent::Component(ComponentName::KubeControllerManager))
     );
     cluster.run_until(cluster.now() + SimDuration::from_secs(1));
@@ -130,7 +133,7 @@ fn whoever_would_have_to_act_and_does_not_is_named() {
 
 #[test]
 fn jobs_and_sets_say_what_they_wait_for() {
-    let mut cluster = minute_after(
+    let mut cluster = settled_cluster(
         "apiVersion: batch/v1
 kind: Job
 metadata: {name: never}
@@ -154,13 +157,13 @@ spec:
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox}]}}}}
 ",
     );
-    let standing = |kind, name| about(&cluster, kind, name).standing;
-    assert!(matches!(standing(Kind::Job, "never"), Some(RolloutStatus::BacksOff(3, at)) if at > cluster.now()));
-    match standing(Kind::StatefulSet, "db") {
-        Some(RolloutStatus::WaitsForPod(trouble)) => assert_eq!(trouble.pod, "db-0"),
+    let status = |kind, name| explain(&cluster, kind, name).standing;
+    assert!(matches!(status(Kind::Job, "never"), Some(RolloutStatus::BacksOff(3, at)) if at > cluster.now()));
+    match status(Kind::StatefulSet, "db") {
+        Some(RolloutStatus::WaitsForPod(blocked)) => assert_eq!(blocked.pod, "db-0"),
         other => panic!("{other:?}"),
     }
-    assert!(matches!(standing(Kind::CronJob, "nightly"), Some(RolloutStatus::SleepsUntil(_))));
+    assert!(matches!(status(Kind::CronJob, "nightly"), Some(RolloutStatus::SleepsUntil(_))));
     kubectl(&mut cluster, "get pods");
 }
 
@@ -182,10 +185,10 @@ spec:
 
 #[test]
 fn who_left_when_asked_says_who_asked() {
-    let mut cluster = minute_after(POLITE);
+    let mut cluster = settled_cluster(POLITE);
     kubectl(&mut cluster, "delete pod polite --wait=false");
     wait(&mut cluster, 5);
-    let chain = about(&cluster, Kind::Pod, "polite").chain;
+    let chain = explain(&cluster, Kind::Pod, "polite").chain;
     let verbs: Vec<&str> = chain.iter().map(|link| link.verb).collect();
     assert!(verbs.contains(&"container exited") && verbs.contains(&"send signal"), "{verbs:?}");
     assert!(chain.last().unwrap().text.contains("delete pod polite"), "{chain:?}");
@@ -193,14 +196,14 @@ fn who_left_when_asked_says_who_asked() {
 
 #[test]
 fn an_end_is_told_in_the_order_of_causes() {
-    let mut cluster = minute_after(POLITE);
+    let mut cluster = settled_cluster(POLITE);
     kubectl(&mut cluster, "delete pod deaf --wait=false");
     wait(&mut cluster, 8);
     let end = pod_terminations(&cluster).remove(0);
-    let place = |is_it: fn(&TimedEvent<TerminationEvent>) -> bool| end.moments.iter().position(is_it).unwrap();
-    let killed = place(TimedEvent::is_kill);
-    assert!(killed < place(|moment| matches!(moment.what, TerminationEvent::Exited { .. })), "{:?}", end.moments);
-    let TerminationEvent::Signalled(_, fate) = &end.moments[killed].what else { panic!("{:?}", end.moments) };
-    // Nobody is left behind: the kernel ends them all.
-    assert!(fate.not_forwarded_to.is_empty(), "{fate:?}");
+    let position = |is_it: fn(&TimedEvent<TerminationEvent>) -> bool| end.moments.iter().position(is_it).unwrap();
+    let killed = position(TimedEvent::is_kill);
+    assert!(killed < position(|moment| matches!(moment.what, TerminationEvent::Exited { .. })), "{:?}", end.moments);
+    let TerminationEvent::Signalled(_, outcome) = &end.moments[killed].what else { panic!("{:?}", end.moments) };
+    // SIGKILL reaches every process.
+    assert!(outcome.not_forwarded_to.is_empty(), "{outcome:?}");
 }

@@ -1,4 +1,4 @@
-//! What admission is asked about, as webhooks and policies in CEL see it: the operation, the resource, and the objects as JSON.
+//! Admission attributes as webhooks and CEL policies see them: the operation, the resource, and the objects as JSON.
 //!
 //! Source: `apiserver/pkg/admission/attributes.go`, `plugin/webhook/request/admissionreview.go`, `plugin/cel/condition.go`.
 
@@ -8,19 +8,18 @@ use crate::authorization::subresource_name;
 use crate::request::{Body, Request, Subresource, Verb};
 use podlab_model::{Kind, Object};
 
-/// A question to admission.
 pub(super) struct Attributes<'a> {
     pub(super) request: &'a Request,
     pub(super) operation: &'static str,
-    /// The new state; null when something is deleted.
+    /// Null for a deletion.
     pub(super) object: Value,
-    /// The present state; null when something is created.
+    /// Null for a creation.
     pub(super) old: Value,
 }
 
 impl<'a> Attributes<'a> {
-    /// About an object that is created, changed or deleted.
-    pub(super) fn of(request: &'a Request, object: Option<&Object>, old: Option<&Object>) -> Self {
+    /// Attributes for a create, update or delete of an object.
+    pub(super) fn new(request: &'a Request, object: Option<&Object>, old: Option<&Object>) -> Self {
         let operation = match (object, old) {
             (None, _) => "DELETE",
             (_, None) => "CREATE",
@@ -30,11 +29,11 @@ impl<'a> Attributes<'a> {
         Self { request, operation, object: value(object), old: value(old) }
     }
 
-    /// About a part of an object with a shape of its own: a binding, an eviction, a scale, the options of a connection.
-    pub(super) fn of_part(request: &'a Request, object: Value, old: Value) -> Self {
+    /// Attributes for a subresource with its own body type: binding, eviction, scale or connection options.
+    pub(super) fn for_subresource(request: &'a Request, object: Value, old: Value) -> Self {
         let operation = match request.subresource {
             Subresource::Scale => "UPDATE",
-            part if part.is_upgraded() => "CONNECT",
+            subresource if subresource.is_upgraded() => "CONNECT",
             _ => "CREATE",
         };
         Self { request, operation, object, old }
@@ -44,15 +43,15 @@ impl<'a> Attributes<'a> {
         subresource_name(self.request.subresource)
     }
 
-    /// Group, version and kind of what comes along.
+    /// The group, version and kind of the request body.
     fn kind(&self) -> Value {
-        let shown = if self.object.is_null() { &self.old } else { &self.object };
+        let object = if self.object.is_null() { &self.old } else { &self.object };
         let info = self.request.kind.info();
-        let (group, version) = match shown["apiVersion"].as_str() {
+        let (group, version) = match object["apiVersion"].as_str() {
             Some(text) => text.split_once('/').unwrap_or(("", text)),
             None => (info.group, info.version),
         };
-        json!({"group": group, "version": version, "kind": shown["kind"].as_str().unwrap_or(info.name)})
+        json!({"group": group, "version": version, "kind": object["kind"].as_str().unwrap_or(info.name)})
     }
 
     /// The name; empty while it is still to be generated.
@@ -60,49 +59,49 @@ impl<'a> Attributes<'a> {
         if !self.request.name.is_empty() {
             return &self.request.name;
         }
-        let at = |value: &'_ Value| value["metadata"]["name"].as_str().map(str::len);
-        match (at(&self.object), at(&self.old)) {
+        let name_len = |value: &'_ Value| value["metadata"]["name"].as_str().map(str::len);
+        match (name_len(&self.object), name_len(&self.old)) {
             (Some(_), _) => self.object["metadata"]["name"].as_str().unwrap_or_default(),
             (None, Some(_)) => self.old["metadata"]["name"].as_str().unwrap_or_default(),
             _ => "",
         }
     }
 
-    /// The name that a refusal shows: before names are generated, the prefix.
-    pub(super) fn shown_name(&self) -> &str {
+    /// The name for error messages: the `generateName` prefix if the name has not been generated yet.
+    pub(super) fn display_name(&self) -> &str {
         let name = self.name();
         let prefix = self.object["metadata"]["generateName"].as_str();
         if name.is_empty() { prefix.unwrap_or_default() } else { name }
     }
 
-    /// `request` of expressions, and what an AdmissionReview says apart from its objects.
+    /// The CEL variable `request`: an AdmissionRequest without its objects.
     pub(super) fn to_value(&self) -> Value {
         let request = self.request;
         let info = request.kind.info();
         let (kind, user) = (self.kind(), &request.user);
         let resource = json!({"group": info.group, "version": info.version, "resource": info.plural});
-        let mut told = json!({
+        let mut fields = json!({
             "kind": kind, "resource": resource, "requestKind": kind, "requestResource": resource,
             "operation": self.operation, "userInfo": {"username": user.name, "groups": user.groups},
             "dryRun": request.options.dry_run, "options": self.options(),
         });
         if !user.uid.is_empty() {
-            told["userInfo"]["uid"] = (*user.uid).into();
+            fields["userInfo"]["uid"] = (*user.uid).into();
         }
         if !user.extra.is_empty() {
-            told["userInfo"]["extra"] = json!(user.extra);
+            fields["userInfo"]["extra"] = json!(user.extra);
         }
         let texts = [("name", self.name()), ("namespace", &request.namespace), ("subResource", self.subresource())];
         for (field, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
-            told[field] = text.into();
+            fields[field] = text.into();
         }
         if request.kind == Kind::Namespace {
-            told["namespace"] = self.name().into();
+            fields["namespace"] = self.name().into();
         }
-        if let Some(part) = told.get("subResource").cloned() {
-            told["requestSubResource"] = part;
+        if let Some(subresource) = fields.get("subResource").cloned() {
+            fields["requestSubResource"] = subresource;
         }
-        told
+        fields
     }
 
     fn options(&self) -> Value {
@@ -113,34 +112,34 @@ impl<'a> Attributes<'a> {
             _ if self.request.verb == Verb::Patch => ("PatchOptions", &self.request.options),
             _ => ("UpdateOptions", &self.request.options),
         };
-        let mut told = Map::new();
-        told.insert("kind".into(), kind.into());
-        told.insert("apiVersion".into(), "meta.k8s.io/v1".into());
+        let mut fields = Map::new();
+        fields.insert("kind".into(), kind.into());
+        fields.insert("apiVersion".into(), "meta.k8s.io/v1".into());
         if options.dry_run {
-            told.insert("dryRun".into(), json!(["All"]));
+            fields.insert("dryRun".into(), json!(["All"]));
         }
         if let Some(manager) = &options.field_manager {
-            told.insert("fieldManager".into(), (**manager).into());
+            fields.insert("fieldManager".into(), (**manager).into());
         }
         if let Body::Delete(delete) = &self.request.body {
             if let Some(seconds) = delete.grace_period_seconds {
-                told.insert("gracePeriodSeconds".into(), seconds.into());
+                fields.insert("gracePeriodSeconds".into(), seconds.into());
             }
             if let Some(propagation) = delete.propagation {
-                told.insert("propagationPolicy".into(), format!("{propagation:?}").into());
+                fields.insert("propagationPolicy".into(), format!("{propagation:?}").into());
             }
         }
-        Value::Object(told)
+        Value::Object(fields)
     }
 
-    /// Whether this is about the very objects that set admission up, so that whoever is locked out can get in again.
+    /// Admission configuration is exempt, so that a broken webhook or policy can always be removed.
     /// Source: `rules.IsExemptAdmissionConfigurationResource`.
     pub(super) fn is_exempt(&self) -> bool {
         is_exempt(self.request.kind)
     }
 }
 
-/// Whether webhooks and policies have no say about a kind.
+/// Whether a kind is exempt from webhooks and policies.
 pub(super) fn is_exempt(kind: Kind) -> bool {
     matches!(
         kind,

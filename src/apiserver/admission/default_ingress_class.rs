@@ -6,20 +6,19 @@ use podlab_model::Meta;
 use podlab_model::networking::{Ingress, IngressClass};
 
 use super::default_storage_class::newest_default;
-use super::{Review, lookup_all};
+use super::{AdmissionCtx, lookup_all};
 
-/// The annotation that makes a class the default.
-const IS_DEFAULT: &str = "ingressclass.kubernetes.io/is-default-class";
-/// How classes were named before there was a field for them.
-const LEGACY: &str = "kubernetes.io/ingress.class";
+const IS_DEFAULT_ANNOTATION: &str = "ingressclass.kubernetes.io/is-default-class";
+/// The predecessor of `spec.ingressClassName`.
+const LEGACY_CLASS_ANNOTATION: &str = "kubernetes.io/ingress.class";
 
-pub(super) fn admit(ingress: &mut Ingress, review: &Review<'_>) {
-    let is_named = ingress.spec.as_ref().is_some_and(|spec| spec.ingress_class_name.is_some());
-    if is_named || ingress.metadata.annotation(LEGACY).is_some() {
+pub(super) fn admit(ingress: &mut Ingress, ctx: &AdmissionCtx<'_>) {
+    let has_class = ingress.spec.as_ref().is_some_and(|spec| spec.ingress_class_name.is_some());
+    if has_class || ingress.metadata.annotation(LEGACY_CLASS_ANNOTATION).is_some() {
         return;
     }
-    let classes = lookup_all::<IngressClass>(review.store, "");
-    let default = newest_default(classes.iter().map(|class| &class.metadata), &[IS_DEFAULT]);
+    let classes = lookup_all::<IngressClass>(ctx.store, "");
+    let default = newest_default(classes.iter().map(|class| &class.metadata), &[IS_DEFAULT_ANNOTATION]);
     if let Some(name) = default {
         ingress.spec.get_or_insert_default().ingress_class_name = Some(name);
     }

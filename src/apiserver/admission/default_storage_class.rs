@@ -7,22 +7,21 @@ use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::storage::StorageClass;
 
-use super::{Review, lookup_all};
+use super::{AdmissionCtx, lookup_all};
 
-/// The annotations that make a class the default.
-const IS_DEFAULT: [&str; 2] =
+const IS_DEFAULT_ANNOTATIONS: [&str; 2] =
     ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
 
-pub(super) fn admit(claim: &mut PersistentVolumeClaim, review: &Review<'_>) {
+pub(super) fn admit(claim: &mut PersistentVolumeClaim, ctx: &AdmissionCtx<'_>) {
     let spec = claim.spec.get_or_insert_default();
     if spec.storage_class_name.is_some() {
         return;
     }
-    let classes = lookup_all::<StorageClass>(review.store, "");
-    spec.storage_class_name = newest_default(classes.iter().map(|class| &class.metadata), &IS_DEFAULT);
+    let classes = lookup_all::<StorageClass>(ctx.store, "");
+    spec.storage_class_name = newest_default(classes.iter().map(|class| &class.metadata), &IS_DEFAULT_ANNOTATIONS);
 }
 
-/// The name of the default class among these: the newest wins; of those made in one second the first by name.
+/// The name of the newest default class; ties within one second go to the first by name.
 pub(super) fn newest_default<'a>(
     classes: impl Iterator<Item = &'a ObjectMeta>,
     annotations: &[&str],

@@ -1,4 +1,4 @@
-//! DefaultTolerationSeconds: a Pod stays five minutes on a node that is not ready or unreachable, if it says nothing else.
+//! DefaultTolerationSeconds: adds five-minute tolerations for the not-ready and unreachable taints to Pods that have none.
 //!
 //! Source: `plugin/pkg/admission/defaulttolerationseconds/admission.go`.
 
@@ -9,7 +9,7 @@ const TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/u
 /// `--default-not-ready-toleration-seconds`, `--default-unreachable-toleration-seconds`.
 const SECONDS: i64 = 300;
 
-/// Whether a Pod says nothing about one of the taints.
+/// Whether the Pod lacks a toleration for either taint.
 pub(super) fn is_missing(pod: &Pod) -> bool {
     TAINTS.iter().any(|taint| !tolerates(pod, taint))
 }

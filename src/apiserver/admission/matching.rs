@@ -1,4 +1,4 @@
-//! Which requests a webhook or a policy is about: rules, the labels of the namespace and of the object, conditions in CEL.
+//! Matches requests against a webhook or policy: rules, namespace and object selectors, and CEL match conditions.
 //!
 //! Source: `apiserver/pkg/admission/plugin/webhook/predicates`, `.../matchconditions/matcher.go`.
 
@@ -19,7 +19,7 @@ use podlab_model::{Kind, Meta, Selector};
 use super::attributes::Attributes;
 use super::lookup;
 
-/// A rule of either form.
+/// A common view of `RuleWithOperations` and `NamedRuleWithOperations`.
 struct Rule<'a> {
     operations: &'a [String],
     groups: &'a [String],
@@ -56,44 +56,42 @@ impl<'a> From<&'a NamedRuleWithOperations> for Rule<'a> {
 }
 
 impl Rule<'_> {
-    fn matches(&self, asked: &Attributes<'_>, is_exact: bool) -> bool {
-        let has = |list: &[String], word: &str| list.iter().any(|one| one == "*" || one == word);
-        let info = asked.request.kind.info();
+    fn matches(&self, attrs: &Attributes<'_>, is_exact: bool) -> bool {
+        let has = |list: &[String], value: &str| list.iter().any(|one| one == "*" || one == value);
+        let info = attrs.request.kind.info();
         let is_served = |(group, version): (&str, &str)| has(self.groups, group) && has(self.versions, version);
         let is_version = match is_exact {
             true => is_served((info.group, info.version)),
             false => info.served().any(is_served),
         };
         let is_resource = self.resources.iter().any(|wanted| {
-            let (resource, part) = wanted.split_once('/').unwrap_or((wanted, ""));
-            (resource == "*" || resource == info.plural) && (part == "*" || part == asked.subresource())
+            let (resource, subresource) = wanted.split_once('/').unwrap_or((wanted, ""));
+            (resource == "*" || resource == info.plural) && (subresource == "*" || subresource == attrs.subresource())
         });
         let is_scope = match self.scope {
-            "Namespaced" => asked.request.kind.is_namespaced(),
-            "Cluster" => !asked.request.kind.is_namespaced(),
+            "Namespaced" => attrs.request.kind.is_namespaced(),
+            "Cluster" => !attrs.request.kind.is_namespaced(),
             _ => true,
         };
-        let is_name = self.names.is_empty() || self.names.iter().any(|name| name == asked.name());
-        is_scope && has(self.operations, asked.operation) && is_version && is_resource && is_name
+        let is_name = self.names.is_empty() || self.names.iter().any(|name| name == attrs.name());
+        is_scope && has(self.operations, attrs.operation) && is_version && is_resource && is_name
     }
 }
 
-/// Whether one of the rules of a webhook is about this.
-pub(super) fn by_rules(rules: &[RuleWithOperations], policy: Option<&str>, asked: &Attributes<'_>) -> bool {
-    rules.iter().any(|rule| Rule::from(rule).matches(asked, policy == Some("Exact")))
+pub(super) fn matches_rules(rules: &[RuleWithOperations], policy: Option<&str>, attrs: &Attributes<'_>) -> bool {
+    rules.iter().any(|rule| Rule::from(rule).matches(attrs, policy == Some("Exact")))
 }
 
-/// Whether a policy or a binding is about this.
-pub(super) fn by_resources(wanted: &MatchResources, asked: &Attributes<'_>, store: &Store<Stored>) -> bool {
+pub(super) fn matches_resources(wanted: &MatchResources, attrs: &Attributes<'_>, store: &Store<Stored>) -> bool {
     let is_exact = wanted.match_policy.as_deref() == Some("Exact");
     let any = |rules: &Option<Vec<NamedRuleWithOperations>>| {
-        rules.iter().flatten().any(|rule| Rule::from(rule).matches(asked, is_exact))
+        rules.iter().flatten().any(|rule| Rule::from(rule).matches(attrs, is_exact))
     };
-    let is_meant = wanted.resource_rules.as_ref().is_none_or(Vec::is_empty) || any(&wanted.resource_rules);
-    is_meant
+    let is_included = wanted.resource_rules.as_ref().is_none_or(Vec::is_empty) || any(&wanted.resource_rules);
+    is_included
         && !any(&wanted.exclude_resource_rules)
-        && by_namespace(wanted.namespace_selector.as_ref(), asked, store)
-        && by_labels(wanted.object_selector.as_ref(), asked)
+        && matches_namespace_selector(wanted.namespace_selector.as_ref(), attrs, store)
+        && matches_object_selector(wanted.object_selector.as_ref(), attrs)
 }
 
 fn labels_of(value: &Value) -> BTreeMap<String, String> {
@@ -101,54 +99,58 @@ fn labels_of(value: &Value) -> BTreeMap<String, String> {
     labels.filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect()
 }
 
-/// Whether the labels of the namespace are right; what is in no namespace always is.
-pub(super) fn by_namespace(wanted: Option<&LabelSelector>, asked: &Attributes<'_>, store: &Store<Stored>) -> bool {
+/// A Namespace is matched by its own labels; other cluster-scoped objects always match.
+pub(super) fn matches_namespace_selector(
+    wanted: Option<&LabelSelector>,
+    attrs: &Attributes<'_>,
+    store: &Store<Stored>,
+) -> bool {
     let Ok(selector) = Selector::from_typed(wanted) else { return false };
     if wanted.is_none() || selector.is_empty() {
         return true;
     }
-    if asked.request.kind == Kind::Namespace {
-        let shown = if asked.object.is_null() { &asked.old } else { &asked.object };
-        return selector.matches(&labels_of(shown));
+    if attrs.request.kind == Kind::Namespace {
+        let namespace_object = if attrs.object.is_null() { &attrs.old } else { &attrs.object };
+        return selector.matches(&labels_of(namespace_object));
     }
-    if !asked.request.kind.is_namespaced() {
+    if !attrs.request.kind.is_namespaced() {
         return true;
     }
-    lookup::<Namespace>(store, "", &asked.request.namespace)
+    lookup::<Namespace>(store, "", &attrs.request.namespace)
         .is_some_and(|namespace| selector.matches(namespace.metadata.label_map()))
 }
 
-/// Whether the labels of the object are right, in its new or its present state.
-pub(super) fn by_labels(wanted: Option<&LabelSelector>, asked: &Attributes<'_>) -> bool {
+/// Matches if either the new or the old object does.
+pub(super) fn matches_object_selector(wanted: Option<&LabelSelector>, attrs: &Attributes<'_>) -> bool {
     let Ok(selector) = Selector::from_typed(wanted) else { return false };
     if wanted.is_none() || selector.is_empty() {
         return true;
     }
-    [&asked.object, &asked.old].into_iter().any(|value| !value.is_null() && selector.matches(&labels_of(value)))
+    [&attrs.object, &attrs.old].into_iter().any(|value| !value.is_null() && selector.matches(&labels_of(value)))
 }
 
-/// Whether every condition holds. One that does not decides, whatever the others come to.
+/// Whether every condition is true. A false condition takes precedence over errors in the others.
 ///
 /// # Errors
-/// What cannot be computed, when nothing else decides.
-pub(super) fn by_conditions(conditions: &[MatchCondition], scope: &Scope) -> Result<bool, String> {
-    let mut faults = Vec::new();
+/// The evaluation errors, if no condition is false.
+pub(super) fn matches_conditions(conditions: &[MatchCondition], scope: &Scope) -> Result<bool, String> {
+    let mut errors = Vec::new();
     for condition in conditions {
-        match cel::holds(&condition.expression, scope) {
+        match cel::evaluate_condition(&condition.expression, scope) {
             Ok(true) => {}
             Ok(false) => return Ok(false),
-            Err(why) => faults.push(why),
+            Err(error) => errors.push(error),
         }
     }
-    match faults.as_slice() {
+    match errors.as_slice() {
         [] => Ok(true),
         [one] => Err(one.clone()),
         several => Err(format!("[{}]", several.join(", "))),
     }
 }
 
-/// What expressions may look at.
-pub(super) fn scope_of(asked: &Attributes<'_>) -> Scope {
-    let request = asked.to_value();
-    Scope::default().with("object", &asked.object).with("oldObject", &asked.old).with("request", &request)
+/// The CEL variables `object`, `oldObject` and `request`.
+pub(super) fn cel_scope(attrs: &Attributes<'_>) -> Scope {
+    let request = attrs.to_value();
+    Scope::default().with("object", &attrs.object).with("oldObject", &attrs.old).with("request", &request)
 }

@@ -1,4 +1,4 @@
-//! NamespaceLifecycle: nothing new in a namespace that is missing or on its way out; some namespaces stay.
+//! NamespaceLifecycle: rejects new objects in a missing or terminating namespace, and the deletion of system namespaces.
 //!
 //! Source: `apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go`.
 
@@ -7,40 +7,40 @@ use crate::status::{FieldCause, Status};
 use podlab_model::core::Namespace;
 use podlab_model::{Kind, Meta, Object};
 
-use super::{Review, is_create, lookup, shown_name};
+use super::{AdmissionCtx, display_name, is_create, lookup};
 
 /// Namespaces that may not be deleted. Source: `NewLifecycle`.
-const IMMORTAL: [&str; 3] = ["default", "kube-system", "kube-public"];
+const IMMORTAL_NAMESPACES: [&str; 3] = ["default", "kube-system", "kube-public"];
 
-pub(super) fn admit(object: &Object, review: &mut Review<'_>) -> Result<(), Box<Status>> {
-    let request = review.request;
+pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    let request = ctx.request;
     if request.namespace.is_empty() || request.kind == Kind::Namespace {
         return Ok(());
     }
-    let Some(namespace) = lookup::<Namespace>(review.store, "", &request.namespace) else {
+    let Some(namespace) = lookup::<Namespace>(ctx.store, "", &request.namespace) else {
         return Err(Box::new(Status::not_found(Kind::Namespace, &request.namespace)));
     };
     let phase = namespace.status.as_ref().and_then(|status| status.phase.as_deref());
     let is_new = is_create(request) && request.subresource == Subresource::None;
     if is_new && (namespace.metadata.is_terminating() || phase == Some("Terminating")) {
-        return Err(Box::new(terminating(object, request)));
+        return Err(Box::new(terminating_error(object, request)));
     }
     Ok(())
 }
 
 pub(super) fn admit_delete(request: &Request) -> Result<(), Box<Status>> {
-    if request.kind == Kind::Namespace && IMMORTAL.contains(&&*request.name) {
-        let why = "this namespace may not be deleted";
-        return Err(Box::new(Status::forbidden(Kind::Namespace, &request.name, why)));
+    if request.kind == Kind::Namespace && IMMORTAL_NAMESPACES.contains(&&*request.name) {
+        let detail = "this namespace may not be deleted";
+        return Err(Box::new(Status::forbidden(Kind::Namespace, &request.name, detail)));
     }
     Ok(())
 }
 
-fn terminating(object: &Object, request: &Request) -> Status {
+fn terminating_error(object: &Object, request: &Request) -> Status {
     let namespace = &request.namespace;
-    let name = if request.name.is_empty() { shown_name(object.meta()) } else { &*request.name };
-    let why = format!("unable to create new content in namespace {namespace} because it is being terminated");
-    let mut status = Status::forbidden(request.kind, name, &why);
+    let name = if request.name.is_empty() { display_name(object.meta()) } else { &*request.name };
+    let detail = format!("unable to create new content in namespace {namespace} because it is being terminated");
+    let mut status = Status::forbidden(request.kind, name, &detail);
     if let Some(details) = &mut status.details {
         details.causes.push(FieldCause {
             reason: "NamespaceTerminating".into(),

@@ -7,30 +7,31 @@ use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::storage::StorageClass;
 use podlab_model::{Kind, Meta, Quantity};
 
-use super::{Review, lookup};
+use super::{AdmissionCtx, lookup};
 
 pub(super) fn validate(
     claim: &PersistentVolumeClaim,
     old: &PersistentVolumeClaim,
-    review: &Review<'_>,
+    ctx: &AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
-    if requested(claim) <= requested(old) {
+    if requested_storage(claim) <= requested_storage(old) {
         return Ok(());
     }
-    let refused = |why| Err(Box::new(Status::forbidden(Kind::PersistentVolumeClaim, claim.metadata.name(), why)));
+    let forbidden =
+        |reason| Err(Box::new(Status::forbidden(Kind::PersistentVolumeClaim, claim.metadata.name(), reason)));
     if old.status.as_ref().and_then(|status| status.phase.as_deref()) != Some("Bound") {
-        return refused("Only bound persistent volume claims can be expanded");
+        return forbidden("Only bound persistent volume claims can be expanded");
     }
     let class = old.spec.as_ref().and_then(|spec| spec.storage_class_name.as_deref()).unwrap_or_default();
-    match lookup::<StorageClass>(review.store, "", class) {
+    match lookup::<StorageClass>(ctx.store, "", class) {
         Some(class) if class.allow_volume_expansion == Some(true) => Ok(()),
-        _ => refused(
+        _ => forbidden(
             "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize",
         ),
     }
 }
 
-fn requested(claim: &PersistentVolumeClaim) -> Option<Quantity> {
+fn requested_storage(claim: &PersistentVolumeClaim) -> Option<Quantity> {
     let requests = claim.spec.as_ref()?.resources.as_ref()?.requests.as_ref()?;
     Quantity::parse(&requests.get("storage")?.0).ok()
 }

@@ -1,4 +1,4 @@
-//! PodResizeValidator: no Pod may want more than its node has in all.
+//! PodResizeValidator: rejects a resize whose requests exceed the node's allocatable resources.
 //!
 //! Source: `plugin/pkg/admission/podresize/admission.go`.
 
@@ -7,28 +7,27 @@ use podlab_model::Object;
 use podlab_model::core::Node;
 use podlab_model::resources::{Resources, pod_requests};
 
-use super::{Review, lookup};
+use super::{AdmissionCtx, lookup};
 
-/// Refuses requests beyond what the node of the Pod offers.
-///
-/// # Errors
-/// `node didn't have enough allocatable resources: …`.
-pub(super) fn validate(object: &Object, old: &Object, review: &Review<'_>) -> Result<(), Box<Status>> {
+pub(super) fn validate(object: &Object, old: &Object, ctx: &AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     let Object::Pod(pod) = object else { return Ok(()) };
     let node = pod.node_name();
     if node.is_empty() || object.meta().generation == old.meta().generation {
         return Ok(());
     }
-    let refuse = |why: String| Err(Box::new(Status::forbidden(object.kind(), object.name(), &why)));
-    let Some(known) = lookup::<Node>(review.store, "", node) else { return refuse(format!("node {node:?} not found")) };
-    let offered = Resources::of(known.status.as_ref().and_then(|status| status.allocatable.as_ref()));
-    let wanted = pod_requests(&pod.spec);
-    let over = ["cpu", "memory"].into_iter().filter(|name| wanted.amount(name) > offered.amount(name));
-    let told =
-        over.map(|name| format!("{name}, requested: {}, allocatable: {}", wanted.amount(name), offered.amount(name)));
-    let told: Vec<String> = told.collect();
-    if told.is_empty() {
+    let forbidden = |reason: String| Err(Box::new(Status::forbidden(object.kind(), object.name(), &reason)));
+    let Some(node_object) = lookup::<Node>(ctx.store, "", node) else {
+        return forbidden(format!("node {node:?} not found"));
+    };
+    let allocatable = Resources::of(node_object.status.as_ref().and_then(|status| status.allocatable.as_ref()));
+    let requested = pod_requests(&pod.spec);
+    let exceeded = ["cpu", "memory"].into_iter().filter(|name| requested.amount(name) > allocatable.amount(name));
+    let details = exceeded.map(|name| {
+        format!("{name}, requested: {}, allocatable: {}", requested.amount(name), allocatable.amount(name))
+    });
+    let details: Vec<String> = details.collect();
+    if details.is_empty() {
         return Ok(());
     }
-    refuse(format!("node didn't have enough allocatable resources: {}", told.join("; ")))
+    forbidden(format!("node didn't have enough allocatable resources: {}", details.join("; ")))
 }

@@ -1,4 +1,4 @@
-//! PodTopologyLabels: a Pod that has a node carries the zone and the region of it, so that its programs can be told.
+//! PodTopologyLabels: copies the node's zone and region labels to a bound Pod, where its containers can read them.
 //!
 //! Source: `plugin/pkg/admission/podtopologylabels/admission.go`.
 
@@ -11,8 +11,8 @@ use super::lookup;
 
 const LABELS: [&str; 2] = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
 
-/// Labels a Pod that has just got its node.
-pub(crate) fn label_by_node(pod: &mut Pod, store: &Store<Stored>) {
+/// Called when a Pod is assigned to a node.
+pub(crate) fn copy_topology_labels(pod: &mut Pod, store: &Store<Stored>) {
     let Some(node) = lookup::<Node>(store, "", pod.node_name()) else { return };
     for label in LABELS {
         if let Some(value) = node.metadata.label(label) {

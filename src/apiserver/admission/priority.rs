@@ -1,4 +1,4 @@
-//! Priority: the number behind a Pod's PriorityClass, and only one default class.
+//! Priority: resolves a Pod's PriorityClass to `spec.priority`, and allows only one default class.
 //!
 //! Source: `plugin/pkg/admission/priority/admission.go`.
 
@@ -7,23 +7,23 @@ use crate::status::Status;
 use podlab_model::scheduling::PriorityClass;
 use podlab_model::{Kind, Meta, Pod};
 
-use super::{Review, lookup, lookup_all, shown_name};
+use super::{AdmissionCtx, display_name, lookup, lookup_all};
 
-const PREEMPT: &str = "PreemptLowerPriority";
+const DEFAULT_PREEMPTION_POLICY: &str = "PreemptLowerPriority";
 /// The classes that every cluster has. Source: `pkg/apis/scheduling/v1/helpers.go`.
 const SYSTEM_CLASSES: [&str; 2] = ["system-node-critical", "system-cluster-critical"];
 
-pub(super) fn admit(pod: &mut Pod, review: &mut Review<'_>) -> Result<(), Box<Status>> {
-    let named = pod.spec.priority_class_name.clone().filter(|name| !name.is_empty());
-    let (value, policy, class) = match named {
-        Some(name) => match lookup::<PriorityClass>(review.store, "", &name) {
+pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    let class_name = pod.spec.priority_class_name.clone().filter(|name| !name.is_empty());
+    let (value, policy, class) = match class_name {
+        Some(name) => match lookup::<PriorityClass>(ctx.store, "", &name) {
             Some(class) => (class.value.unwrap_or(0), class.preemption_policy.clone(), None),
             None => {
-                let why = format!("no PriorityClass with name {name} was found");
-                return Err(Box::new(Status::forbidden(Kind::Pod, shown_name(&pod.metadata), &why)));
+                let reason = format!("no PriorityClass with name {name} was found");
+                return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
             }
         },
-        None => match default_class(review) {
+        None => match default_class(ctx) {
             Some(class) => {
                 (class.value.unwrap_or(0), class.preemption_policy.clone(), Some(class.metadata.name().to_owned()))
             }
@@ -31,33 +31,33 @@ pub(super) fn admit(pod: &mut Pod, review: &mut Review<'_>) -> Result<(), Box<St
         },
     };
     if let Some(given) = pod.spec.priority.filter(|given| *given != value) {
-        let why = format!(
+        let reason = format!(
             "the integer value of priority ({given}) must not be provided in pod spec; priority admission controller \
              computed {value} from the given PriorityClass name"
         );
-        return Err(Box::new(Status::forbidden(Kind::Pod, shown_name(&pod.metadata), &why)));
+        return Err(Box::new(Status::forbidden(Kind::Pod, display_name(&pod.metadata), &reason)));
     }
     let spec = pod.spec_mut();
     spec.priority = Some(value);
-    spec.preemption_policy.get_or_insert_with(|| policy.unwrap_or_else(|| PREEMPT.into()));
+    spec.preemption_policy.get_or_insert_with(|| policy.unwrap_or_else(|| DEFAULT_PREEMPTION_POLICY.into()));
     if class.is_some() {
         spec.priority_class_name = class;
     }
     Ok(())
 }
 
-pub(super) fn validate_class(class: &PriorityClass, review: &mut Review<'_>) -> Result<(), Box<Status>> {
-    if class.global_default != Some(true) || !matches!(review.request.verb, Verb::Create | Verb::Update | Verb::Patch) {
+pub(super) fn validate_class(class: &PriorityClass, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    if class.global_default != Some(true) || !matches!(ctx.request.verb, Verb::Create | Verb::Update | Verb::Patch) {
         return Ok(());
     }
-    match default_class(review).filter(|default| default.metadata.name() != class.metadata.name()) {
+    match default_class(ctx).filter(|default| default.metadata.name() != class.metadata.name()) {
         None => Ok(()),
         Some(default) => {
-            let why = format!(
+            let reason = format!(
                 "PriorityClass {} is already marked as default. Only one default can exist",
                 default.metadata.name()
             );
-            Err(Box::new(Status::forbidden(Kind::PriorityClass, class.metadata.name(), &why)))
+            Err(Box::new(Status::forbidden(Kind::PriorityClass, class.metadata.name(), &reason)))
         }
     }
 }
@@ -65,14 +65,14 @@ pub(super) fn validate_class(class: &PriorityClass, review: &mut Review<'_>) -> 
 /// Source: `pkg/registry/scheduling/priorityclass/storage/storage.go`, `Delete`.
 pub(super) fn admit_delete(request: &Request) -> Result<(), Box<Status>> {
     if request.kind == Kind::PriorityClass && SYSTEM_CLASSES.contains(&&*request.name) {
-        let why = "this is a system priority class and cannot be deleted";
-        return Err(Box::new(Status::forbidden(Kind::PriorityClass, &request.name, why)));
+        let reason = "this is a system priority class and cannot be deleted";
+        return Err(Box::new(Status::forbidden(Kind::PriorityClass, &request.name, reason)));
     }
     Ok(())
 }
 
 /// The default class; of several the one with the lowest value.
-fn default_class(review: &Review<'_>) -> Option<std::sync::Arc<PriorityClass>> {
-    let classes = lookup_all::<PriorityClass>(review.store, "");
+fn default_class(ctx: &AdmissionCtx<'_>) -> Option<std::sync::Arc<PriorityClass>> {
+    let classes = lookup_all::<PriorityClass>(ctx.store, "");
     classes.into_iter().filter(|class| class.global_default == Some(true)).min_by_key(|class| class.value.unwrap_or(0))
 }

@@ -1,4 +1,4 @@
-//! What an object uses of a quota. The quota controller counts with the same rules.
+//! Quota evaluators: the resource usage of an object. The quota controller uses them too.
 //!
 //! Source: `pkg/quota/v1/evaluator/core/{pods,services,persistent_volume_claims}.go`, `apiserver/pkg/quota/v1/generic`.
 
@@ -8,13 +8,13 @@ use podlab_model::core::{Container, PersistentVolumeClaim, PodSpec, ResourceRequ
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Object, Pod, Quantity};
 
-use crate::registry::Ports;
+use crate::registry::ServiceSpecExt;
 
-/// Amounts by name of the quota's resource.
+/// Quantities by quota resource name.
 pub type Usage = BTreeMap<String, Quantity>;
 
-/// Kinds whose objects are counted under their plain name too.
-const COUNTED: [Kind; 7] = [
+/// Kinds counted under their bare plural (`pods`) as well as under `count/…`.
+const LEGACY_COUNT_KINDS: [Kind; 7] = [
     Kind::Pod,
     Kind::Service,
     Kind::Secret,
@@ -24,7 +24,6 @@ const COUNTED: [Kind; 7] = [
     Kind::ResourceQuota,
 ];
 
-/// What `object` uses.
 #[must_use]
 pub fn usage_of(object: &Object) -> Usage {
     let mut usage = Usage::new();
@@ -34,7 +33,7 @@ pub fn usage_of(object: &Object) -> Usage {
         pod_usage(pod, &mut usage);
         return usage;
     }
-    if COUNTED.contains(&kind) {
+    if LEGACY_COUNT_KINDS.contains(&kind) {
         usage.insert(kind.plural().into(), Quantity::from_value(1));
     }
     match object {
@@ -45,7 +44,7 @@ pub fn usage_of(object: &Object) -> Usage {
     usage
 }
 
-/// A Pod that has ended takes nothing but its place among `count/pods`.
+/// A terminal Pod counts only towards `count/pods`.
 fn pod_usage(pod: &Pod, usage: &mut Usage) {
     if pod.is_terminal() {
         return;
@@ -67,45 +66,45 @@ fn pod_usage(pod: &Pod, usage: &mut Usage) {
 fn pod_resources(spec: &PodSpec) -> (Usage, Usage) {
     let (mut requests, mut limits) = (Usage::new(), Usage::new());
     for container in &spec.containers {
-        add_all(&mut requests, amounts(container, |all| all.requests.as_ref()));
-        add_all(&mut limits, amounts(container, |all| all.limits.as_ref()));
+        add_all(&mut requests, container_quantities(container, |all| all.requests.as_ref()));
+        add_all(&mut limits, container_quantities(container, |all| all.limits.as_ref()));
     }
     let (mut init_requests, mut init_limits) = (Usage::new(), Usage::new());
     let (mut sidecar_requests, mut sidecar_limits) = (Usage::new(), Usage::new());
     for container in spec.init_containers.iter().flatten() {
-        let of_requests = amounts(container, |all| all.requests.as_ref());
-        let of_limits = amounts(container, |all| all.limits.as_ref());
+        let container_requests = container_quantities(container, |all| all.requests.as_ref());
+        let container_limits = container_quantities(container, |all| all.limits.as_ref());
         if container.restart_policy.as_deref() == Some("Always") {
-            add_all(&mut sidecar_requests, of_requests);
-            add_all(&mut sidecar_limits, of_limits);
-            largest(&mut init_requests, &sidecar_requests);
-            largest(&mut init_limits, &sidecar_limits);
+            add_all(&mut sidecar_requests, container_requests);
+            add_all(&mut sidecar_limits, container_limits);
+            max_into(&mut init_requests, &sidecar_requests);
+            max_into(&mut init_limits, &sidecar_limits);
         } else {
-            let together = |mut one: Usage, other: &Usage| {
+            let sum = |mut one: Usage, other: &Usage| {
                 add_all(&mut one, other.clone());
                 one
             };
-            largest(&mut init_requests, &together(of_requests, &sidecar_requests));
-            largest(&mut init_limits, &together(of_limits, &sidecar_limits));
+            max_into(&mut init_requests, &sum(container_requests, &sidecar_requests));
+            max_into(&mut init_limits, &sum(container_limits, &sidecar_limits));
         }
     }
     add_all(&mut requests, sidecar_requests);
     add_all(&mut limits, sidecar_limits);
-    largest(&mut requests, &init_requests);
-    largest(&mut limits, &init_limits);
-    let overhead = parsed(spec.overhead.as_ref());
+    max_into(&mut requests, &init_requests);
+    max_into(&mut limits, &init_limits);
+    let overhead = parse_quantities(spec.overhead.as_ref());
     add_all(&mut requests, overhead);
     (requests, limits)
 }
 
-fn amounts(
+fn container_quantities(
     container: &Container,
     pick: impl FnOnce(&ResourceRequirements) -> Option<&BTreeMap<String, WireQuantity>>,
 ) -> Usage {
-    parsed(container.resources.as_ref().and_then(pick))
+    parse_quantities(container.resources.as_ref().and_then(pick))
 }
 
-fn parsed(map: Option<&BTreeMap<String, WireQuantity>>) -> Usage {
+fn parse_quantities(map: Option<&BTreeMap<String, WireQuantity>>) -> Usage {
     let read = |(name, amount): (&String, &WireQuantity)| Some((name.clone(), Quantity::parse(&amount.0).ok()?));
     map.into_iter().flatten().filter_map(read).collect()
 }
@@ -116,7 +115,7 @@ fn add_all(usage: &mut Usage, more: Usage) {
     }
 }
 
-fn largest(usage: &mut Usage, other: &Usage) {
+fn max_into(usage: &mut Usage, other: &Usage) {
     for (resource, amount) in other {
         usage.entry(resource.clone()).and_modify(|most| *most = (*most).max(*amount)).or_insert(*amount);
     }
@@ -127,22 +126,22 @@ fn service_usage(service: &Service, usage: &mut Usage) {
     let ports = spec.ports.as_ref().map_or(0, Vec::len) as i64;
     let balancers = i64::from(spec.kind() == "LoadBalancer");
     usage.insert("services.loadbalancers".into(), Quantity::from_value(balancers));
-    let open = if spec.needs_node_ports() { ports } else { 0 };
-    usage.insert("services.nodeports".into(), Quantity::from_value(open));
+    let node_ports = if spec.needs_node_ports() { ports } else { 0 };
+    usage.insert("services.nodeports".into(), Quantity::from_value(node_ports));
 }
 
 fn claim_usage(claim: &PersistentVolumeClaim, usage: &mut Usage) {
     let Some(spec) = &claim.spec else { return };
-    let requested = parsed(spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()));
+    let requested = parse_quantities(spec.resources.as_ref().and_then(|resources| resources.requests.as_ref()));
     let storage = requested.get("storage").copied();
     if let Some(storage) = storage {
         usage.insert("requests.storage".into(), storage);
     }
     if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
-        let of_class = |what: &str| format!("{class}.storageclass.storage.k8s.io/{what}");
-        usage.insert(of_class("persistentvolumeclaims"), Quantity::from_value(1));
+        let class_resource = |what: &str| format!("{class}.storageclass.storage.k8s.io/{what}");
+        usage.insert(class_resource("persistentvolumeclaims"), Quantity::from_value(1));
         if let Some(storage) = storage {
-            usage.insert(of_class("requests.storage"), storage);
+            usage.insert(class_resource("requests.storage"), storage);
         }
     }
 }

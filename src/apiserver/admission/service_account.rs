@@ -1,4 +1,4 @@
-//! ServiceAccount: every Pod runs as somebody, and finds a token for the API in its file system.
+//! ServiceAccount: defaults a Pod's ServiceAccount and mounts a projected API token into its containers.
 //!
 //! Source: `plugin/pkg/admission/serviceaccount/admission.go`.
 
@@ -10,40 +10,40 @@ use podlab_model::core::{
     PodSpec, ProjectedVolumeSource, ServiceAccount, ServiceAccountTokenProjection, Volume, VolumeMount,
     VolumeProjection,
 };
-use podlab_model::own_spec::{TOKEN_VOLUME_LETTERS, TOKEN_VOLUME_PREFIX};
+use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH};
 use podlab_model::{Kind, Pod};
 
-use super::{Review, lookup, shown_name};
+use super::{AdmissionCtx, display_name, lookup};
 
 const DEFAULT: &str = "default";
-/// Where the token stands. Source: `DefaultAPITokenMountPath`.
+/// Source: `DefaultAPITokenMountPath`.
 const MOUNT_PATH: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
-/// An hour and seven seconds, by which tokens of this volume are told from others. Source: `serviceaccount.WarnOnlyBoundTokenExpirationPeriod`.
+/// The odd value distinguishes automounted tokens from others. Source: `serviceaccount.WarnOnlyBoundTokenExpirationPeriod`.
 const TOKEN_SECONDS: i64 = 60 * 60 + 7;
-/// Mode of its files, 0644. Source: `ProjectedVolumeSourceDefaultMode`.
+/// File mode in the token volume. Source: `ProjectedVolumeSourceDefaultMode`.
 const MODE: i32 = 0o644;
-/// The annotation of Pods that the kubelet made from a file.
-const MIRROR: &str = "kubernetes.io/config.mirror";
+const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
-pub(super) fn admit(pod: &mut Pod, review: &mut Review<'_>) -> Result<(), Box<Status>> {
-    let is_mirror = pod.metadata.annotations.as_ref().is_some_and(|all| all.contains_key(MIRROR));
+pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
+    let is_mirror = pod.metadata.annotations.as_ref().is_some_and(|all| all.contains_key(MIRROR_ANNOTATION));
     if is_mirror {
         return Ok(());
     }
-    let shown = shown_name(&pod.metadata).to_owned();
-    let namespace = &review.request.namespace;
+    let pod_name = display_name(&pod.metadata).to_owned();
+    let namespace = &ctx.request.namespace;
     let spec = pod.spec_mut();
     let name = spec.service_account_name.get_or_insert_with(|| DEFAULT.into()).clone();
     let name = if name.is_empty() { DEFAULT.to_owned() } else { name };
     spec.service_account_name = Some(name.clone());
     spec.service_account = Some(name.clone());
-    let Some(account) = lookup::<ServiceAccount>(review.store, namespace, &name) else {
-        let why = format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found");
-        return Err(Box::new(Status::forbidden(Kind::Pod, &shown, &why)));
+    let Some(account) = lookup::<ServiceAccount>(ctx.store, namespace, &name) else {
+        let reason =
+            format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found");
+        return Err(Box::new(Status::forbidden(Kind::Pod, &pod_name, &reason)));
     };
-    if wants_token(spec, account) {
-        mount_token(spec, review.random);
-        pod.part_token_volume();
+    if should_automount(spec, account) {
+        mount_token(spec, ctx.random);
+        pod.extract_token_volume();
     }
     let spec = pod.spec_mut();
     if spec.image_pull_secrets.as_ref().is_none_or(Vec::is_empty) && account.image_pull_secrets.is_some() {
@@ -52,29 +52,30 @@ pub(super) fn admit(pod: &mut Pod, review: &mut Review<'_>) -> Result<(), Box<St
     Ok(())
 }
 
-/// Whether a refusal says that the account every namespace gets is not there yet; it is worth waiting for.
+/// Whether a Pod was rejected because the `default` ServiceAccount does not exist yet, which is worth a retry.
 pub(crate) fn is_default_missing(request: &Request, status: &Status) -> bool {
     request.kind == Kind::Pod
         && status.is(Reason::Forbidden)
         && status.message.ends_with("serviceaccount \"default\" not found")
 }
 
-fn wants_token(spec: &PodSpec, account: &ServiceAccount) -> bool {
+fn should_automount(spec: &PodSpec, account: &ServiceAccount) -> bool {
     spec.automount_service_account_token.or(account.automount_service_account_token).unwrap_or(true)
 }
 
 fn mount_token(spec: &mut PodSpec, random: &mut Stream) {
-    let is_ours = |volume: &&Volume| volume.name.starts_with(TOKEN_VOLUME_PREFIX) && volume.projected.is_some();
-    let present = spec.volumes.iter().flatten().find(is_ours).map(|volume| volume.name.clone());
-    let name =
-        present.clone().unwrap_or_else(|| format!("{TOKEN_VOLUME_PREFIX}{}", random.name_suffix(TOKEN_VOLUME_LETTERS)));
+    let is_token_volume = |volume: &&Volume| volume.name.starts_with(TOKEN_VOLUME_PREFIX) && volume.projected.is_some();
+    let existing = spec.volumes.iter().flatten().find(is_token_volume).map(|volume| volume.name.clone());
+    let name = existing
+        .clone()
+        .unwrap_or_else(|| format!("{TOKEN_VOLUME_PREFIX}{}", random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)));
     let mut used = false;
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
         used |= mount(container, &name);
     }
-    if used && present.is_none() {
+    if used && existing.is_none() {
         let volumes = spec.volumes.get_or_insert_default();
-        // Volumes are large and Pods many: no room is taken for more of them.
+        // `Volume` is large and there are many Pods, so avoid spare capacity.
         volumes.reserve_exact(1);
         volumes.push(token_volume(name));
     }

@@ -1,4 +1,4 @@
-//! TaintNodesByCondition: a new Node takes no Pods before it has said that it is ready.
+//! TaintNodesByCondition: taints a new Node as not ready, so that no Pods are scheduled until it reports Ready.
 //!
 //! Source: `plugin/pkg/admission/nodetaint/admission.go`.
 

@@ -1,6 +1,5 @@
-//! Authentication: who asks? Components and kubectl come with credentials that the cluster handed out when it made them, so the
-//! user is established with the connection; tokens that the connection does not know are looked up here. Then the user may
-//! want to be taken for someone else ([`impersonation`]).
+//! Authentication. Components and kubectl use credentials issued by the cluster, so their connection already identifies the
+//! user. Other bearer tokens are verified here. [`impersonation`] is applied afterwards.
 //!
 //! Reading order: [`service_account`], [`tokens`], [`impersonation`].
 
@@ -22,13 +21,10 @@ use super::stored::Stored;
 
 pub(super) use tokens::Tokens;
 
-/// Who issues tokens, and for whom they are when nothing else is said. Source: kubeadm's `--service-account-issuer`.
+/// The token issuer and default audience. Source: kubeadm's `--service-account-issuer`.
 pub(super) const ISSUER: &str = "https://kubernetes.default.svc.cluster.local";
 
-/// The user of a connection, or of the token that came over it.
-///
-/// # Errors
-/// 401 when nobody knows who it is.
+/// The user identified by the connection or by the bearer token; 401 if neither identifies one.
 pub(super) fn authenticate(
     user: &Arc<User>,
     bearer: Option<&str>,
@@ -39,6 +35,6 @@ pub(super) fn authenticate(
     if !user.name.is_empty() {
         return Ok(Arc::clone(user));
     }
-    let found = bearer.and_then(|token| tokens.user_of(token, &[ISSUER.to_owned()], store, now).ok());
+    let found = bearer.and_then(|token| tokens.authenticate(token, &[ISSUER.to_owned()], store, now).ok());
     found.map(|(user, _)| Arc::new(user)).ok_or_else(|| Box::new(Status::unauthorized()))
 }

@@ -1,4 +1,4 @@
-//! ServiceAccounts as users.
+//! The user names and groups of ServiceAccounts.
 //!
 //! Source: `apiserver/pkg/authentication/serviceaccount/util.go`.
 
@@ -20,10 +20,10 @@ pub(crate) fn groups_of(namespace: &str) -> Vec<Arc<str>> {
     vec!["system:serviceaccounts".into(), format!("system:serviceaccounts:{namespace}").into()]
 }
 
-/// Namespace and name of the account that a user is.
+/// The namespace and name of a ServiceAccount user; `None` for other users.
 #[must_use]
 pub(crate) fn split_user_name(user: &str) -> Option<(&str, &str)> {
     let (namespace, name) = user.strip_prefix(PREFIX)?.split_once(':')?;
-    let is_one = names::dns1123_label(namespace).is_empty() && names::dns1123_subdomain(name).is_empty();
-    is_one.then_some((namespace, name))
+    let is_valid = names::dns1123_label(namespace).is_empty() && names::dns1123_subdomain(name).is_empty();
+    is_valid.then_some((namespace, name))
 }

@@ -1,4 +1,4 @@
-//! Tokens of ServiceAccounts, and how long they are good.
+//! Tests of ServiceAccount tokens: issuing, expiry and binding.
 
 use std::sync::Arc;
 
@@ -16,9 +16,9 @@ fn token(server: &mut Standalone, spec: Value) -> Result<String, String> {
     token.status.and_then(|status| status.token).ok_or_else(|| "no token".into())
 }
 
-fn who(server: &mut Standalone, token: &str) -> String {
-    let nobody = Arc::new(User::default());
-    let mut request = Request::new(&nobody, &"curl".into(), Verb::Create, Kind::SelfSubjectReview, "");
+fn whoami(server: &mut Standalone, token: &str) -> String {
+    let unidentified = Arc::new(User::default());
+    let mut request = Request::new(&unidentified, &"curl".into(), Verb::Create, Kind::SelfSubjectReview, "");
     request.bearer = Some(token.into());
     let review = Object::empty(Kind::SelfSubjectReview);
     match server.call(request.body(Body::Object(review))) {
@@ -32,26 +32,26 @@ fn who(server: &mut Standalone, token: &str) -> String {
 }
 
 #[test]
-fn a_token_says_whose_it_is_until_it_expires() {
+fn token_authenticates_until_it_expires() {
     let mut server = Standalone::new(SimTime::ZERO);
     let token = token(&mut server, json!({"expirationSeconds": 600})).unwrap();
-    insta::assert_snapshot!(who(&mut server, &token), @r#""system:serviceaccount:default:default" ["system:serviceaccounts","system:serviceaccounts:default","system:authenticated"]"#);
-    assert_eq!(who(&mut server, "nonsense"), "401 Unauthorized");
+    insta::assert_snapshot!(whoami(&mut server, &token), @r#""system:serviceaccount:default:default" ["system:serviceaccounts","system:serviceaccounts:default","system:authenticated"]"#);
+    assert_eq!(whoami(&mut server, "nonsense"), "401 Unauthorized");
     server.advance(SimTime::ZERO + SimDuration::from_secs(601));
-    assert_eq!(who(&mut server, &token), "401 Unauthorized");
+    assert_eq!(whoami(&mut server, &token), "401 Unauthorized");
 }
 
 #[test]
-fn a_token_dies_with_what_it_is_bound_to() {
+fn deleting_the_bound_object_invalidates_the_token() {
     let mut server = Standalone::new(SimTime::ZERO);
     let pod = json!({"metadata": {"name": "web", "namespace": "default"},
         "spec": {"containers": [{"name": "c", "image": "nginx"}], "terminationGracePeriodSeconds": 0}});
     server.create(Object::from_value(Kind::Pod, pod, &mut Vec::new()).unwrap());
     let bound = json!({"boundObjectRef": {"kind": "Pod", "apiVersion": "v1", "name": "web"}});
     let token = token(&mut server, bound).unwrap();
-    assert!(who(&mut server, &token).starts_with("\"system:serviceaccount"));
+    assert!(whoami(&mut server, &token).starts_with("\"system:serviceaccount"));
     server.call(Standalone::request(Verb::Delete, Kind::Pod, "default", "web")).unwrap();
-    assert_eq!(who(&mut server, &token), "401 Unauthorized");
+    assert_eq!(whoami(&mut server, &token), "401 Unauthorized");
 }
 
 #[test]

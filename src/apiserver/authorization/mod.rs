@@ -1,5 +1,5 @@
-//! Authorisation: may this user do this? The modes of `--authorization-mode` are asked in turn; the first with an opinion
-//! decides, and nobody's opinion is a refusal. Before them, members of `system:masters` may do everything.
+//! Authorisation. The modes of `--authorization-mode` run in order and the first with an opinion decides; if none has one, the
+//! request is denied. Members of `system:masters` are always allowed.
 //!
 //! Modelled: [`Mode`]. Not modelled yet: AlwaysDeny, ABAC, Webhook.
 //!
@@ -40,31 +40,29 @@ pub enum Mode {
 /// What kubeadm sets.
 pub const DEFAULT_MODES: [Mode; 2] = [Mode::Node, Mode::Rbac];
 
-/// What an authoriser thinks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
-    /// It may be done.
     Allow,
-    /// Ask the next one.
+    /// Defer to the next mode.
     NoOpinion,
 }
 
-/// So many users are remembered with what they may do; more begin a new list.
-const REMEMBERED_MAX: usize = 256;
+/// The decision cache is cleared when it holds this many users.
+const CACHED_USERS_MAX: usize = 256;
 
-/// A kind, a verb by its number, and a part of the object.
-type Allowed = (Kind, u8, Subresource);
+/// Kind, `Verb` discriminant and subresource.
+type AllowedAction = (Kind, u8, Subresource);
 
-/// The authorisers of one server, with what they remember.
+/// The authoriser chain of one server, with its caches.
 #[derive(Clone, Debug)]
 pub(super) struct Authorizer {
     modes: Arc<[Mode]>,
-    /// Roles and bindings, made ready; `None` after one of them changed.
+    /// `None` after a role or binding has changed; rebuilt on demand.
     index: Option<Arc<rbac::Index>>,
     graph: node::Graph,
-    /// What was allowed regardless of namespace and name, by the address of the user (who is kept, so that no other user
-    /// can have it).
-    allowed: BTreeMap<usize, (Arc<User>, Vec<Allowed>)>,
+    /// Cached decisions that hold for every namespace and name, keyed by the user's pointer. The entry keeps the `Arc` alive so
+    /// that the address cannot be reused.
+    allowed: BTreeMap<usize, (Arc<User>, Vec<AllowedAction>)>,
 }
 
 impl Authorizer {
@@ -73,61 +71,56 @@ impl Authorizer {
         Self { modes, index: None, graph, allowed: BTreeMap::new() }
     }
 
-    /// Whether everybody may do everything.
     pub(super) fn allows_all(&self) -> bool {
         self.modes.contains(&Mode::AlwaysAllow)
     }
 
-    /// Whether roles count.
-    pub(super) fn has_roles(&self) -> bool {
+    pub(super) fn has_rbac(&self) -> bool {
         self.modes.contains(&Mode::Rbac)
     }
 
-    /// Forgets everything, and looks at what there is now.
+    /// Clears the caches and rebuilds the node graph.
     pub(super) fn reset(&mut self, store: &Store<Stored>) {
         self.index = None;
         self.allowed.clear();
-        self.graph = node::Graph::of(store);
+        self.graph = node::Graph::from_store(store);
     }
 
-    /// The store has changed.
+    /// Updates the caches after a change to the store.
     pub(super) fn on_applied(&mut self, events: &[Event<Stored>]) {
         for event in events {
-            if rbac::concerns(&event.key) {
+            if rbac::is_rbac_key(&event.key) {
                 self.index = None;
                 self.allowed.clear();
             } else if event.key.starts_with(storage_key::prefix(Kind::Pod)) {
-                self.graph.on_event(event);
+                self.graph.on_pod_event(event);
             }
         }
     }
 
-    /// Roles and bindings as they are now.
+    /// The cached RBAC index, or a freshly built one.
     pub(super) fn index(&self, store: &Store<Stored>) -> Arc<rbac::Index> {
-        self.index.clone().unwrap_or_else(|| Arc::new(rbac::Index::of(store)))
+        self.index.clone().unwrap_or_else(|| Arc::new(rbac::Index::from_store(store)))
     }
 
-    /// Whether the user of a request may make it.
-    ///
-    /// # Errors
-    /// 403 with the reasons of those who were asked.
+    /// Like `authorize`, using the decision cache.
     pub(super) fn authorize_request(&mut self, request: &Request, store: &Store<Stored>) -> Result<(), Box<Status>> {
         let user = &request.user;
-        let what = (request.kind, request.verb as u8, request.subresource);
+        let action = (request.kind, request.verb as u8, request.subresource);
         let address = Arc::as_ptr(user) as usize;
-        if self.allowed.get(&address).is_some_and(|(_, allowed)| allowed.contains(&what)) {
+        if self.allowed.get(&address).is_some_and(|(_, allowed)| allowed.contains(&action)) {
             return Ok(());
         }
-        let attributes = Attributes::of(request, user);
-        if self.index.is_none() && self.modes.contains(&Mode::Rbac) && node::name_of(user).is_none() {
+        let attributes = Attributes::from_request(request, user);
+        if self.index.is_none() && self.modes.contains(&Mode::Rbac) && node::node_identity(user).is_none() {
             self.index = Some(self.index(store));
         }
         self.authorize(&attributes, store)?;
         if self.is_unconditional(&attributes) {
-            if self.allowed.len() >= REMEMBERED_MAX {
+            if self.allowed.len() >= CACHED_USERS_MAX {
                 self.allowed.clear();
             }
-            self.allowed.entry(address).or_insert_with(|| (Arc::clone(user), Vec::new())).1.push(what);
+            self.allowed.entry(address).or_insert_with(|| (Arc::clone(user), Vec::new())).1.push(action);
         }
         Ok(())
     }
@@ -136,21 +129,18 @@ impl Authorizer {
     fn is_unconditional(&self, attributes: &Attributes<'_>) -> bool {
         let index = self.index.as_ref().filter(|_| self.modes.contains(&Mode::Rbac));
         let anywhere = Attributes { namespace: "", name: "", ..*attributes };
-        node::name_of(attributes.user).is_none() && index.is_some_and(|index| index.find(&anywhere).is_ok())
+        node::node_identity(attributes.user).is_none() && index.is_some_and(|index| index.find(&anywhere).is_ok())
     }
 
-    /// Asks the modes in turn.
-    ///
-    /// # Errors
-    /// 403 with the reasons of those who were asked.
+    /// Fails with 403 and the reasons of all modes if none allows the action.
     pub(super) fn authorize(&self, attributes: &Attributes<'_>, store: &Store<Stored>) -> Result<(), Box<Status>> {
         match self.decide(attributes, store) {
             (Decision::Allow, _) => Ok(()),
-            (Decision::NoOpinion, reason) => Err(attributes.refusal(&reason)),
+            (Decision::NoOpinion, reason) => Err(attributes.forbidden(&reason)),
         }
     }
 
-    /// What the modes think, and why.
+    /// The decision of the chain and its reason.
     pub(super) fn decide(&self, attributes: &Attributes<'_>, store: &Store<Stored>) -> (Decision, String) {
         if attributes.user.is_in(User::MASTERS) {
             return (Decision::Allow, String::new());

@@ -1,5 +1,5 @@
-//! What a new cluster has before anybody asked for anything: namespaces, priority classes, the Service `kubernetes` with its
-//! endpoints, roles and bindings. The cluster creates these through the ordinary pipeline.
+//! The bootstrap objects of a new cluster: namespaces, priority classes, the Service `kubernetes` with its endpoints, roles and
+//! bindings. The cluster creates them through the ordinary pipeline.
 //!
 //! Source: `pkg/controlplane/controller/{systemnamespaces,kubernetesservice}`, `pkg/registry/scheduling/rest/storage_scheduling.go`.
 
@@ -17,15 +17,15 @@ use podlab_model::scheduling::PriorityClass;
 
 use super::registry;
 
-/// Namespaces of the system, in the order in which they are made.
+/// The system namespaces, in creation order.
 const NAMESPACES: [&str; 4] = ["kube-system", "kube-public", "kube-node-lease", "default"];
-/// The first address of the service range is the API's own.
+/// The first address of the service range.
 const API_ADDRESS: &str = "10.96.0.1";
 const API_PORT: i32 = 443;
 /// Where kube-apiserver listens. Source: `--secure-port`.
 const SECURE_PORT: i32 = 6443;
 
-/// The objects, each after those that it needs; `servers` is where each kube-apiserver listens.
+/// The objects in dependency order; `servers` are the kube-apiserver addresses.
 #[must_use]
 pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
     let named = |name: &str| ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
@@ -49,18 +49,18 @@ pub fn bootstrap_objects(servers: &[IpAddr]) -> Vec<Object> {
 }
 
 /// The name of the Service, of its Endpoints and of its slice.
-const API: &str = "kubernetes";
+const API_SERVICE_NAME: &str = "kubernetes";
 
 fn api_meta(labels: &[(&str, &str)]) -> ObjectMeta {
     ObjectMeta {
-        name: Some(API.into()),
+        name: Some(API_SERVICE_NAME.into()),
         namespace: Some("default".into()),
         labels: Some(labels.iter().map(|(key, value)| ((*key).into(), (*value).into())).collect()),
         ..ObjectMeta::default()
     }
 }
 
-/// **Not modelled:** a server that is down stays among them, while a real one would be taken out after its lease of 15 s.
+/// **Not modelled:** removing a server that is down, which upstream does when its 15 s lease expires.
 fn api_endpoints(servers: &[IpAddr]) -> Endpoints {
     let address = |ip: &IpAddr| EndpointAddress { ip: ip.to_string(), ..EndpointAddress::default() };
     let port = EndpointPort {
@@ -91,7 +91,7 @@ fn api_slice(servers: &[IpAddr]) -> EndpointSlice {
         ..discovery::EndpointPort::default()
     };
     EndpointSlice {
-        metadata: api_meta(&[("kubernetes.io/service-name", API)]),
+        metadata: api_meta(&[("kubernetes.io/service-name", API_SERVICE_NAME)]),
         address_type: "IPv4".into(),
         endpoints: Some(servers.iter().map(endpoint).collect()),
         ports: Some(vec![port]),

@@ -1,6 +1,6 @@
-//! The roles and bindings that every cluster begins with.
+//! The RBAC bootstrap policy: the default roles and bindings.
 //!
-//! Source: `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the facts stand in `assets/kubernetes/bootstrap-policy.yaml`.
+//! Source: `plugin/pkg/auth/authorizer/rbac/bootstrappolicy`; the data is in `assets/kubernetes/bootstrap-policy.yaml`.
 
 use std::sync::OnceLock;
 
@@ -12,31 +12,30 @@ use podlab_model::rbac::{
 };
 use podlab_model::{Object, yaml};
 
-const TEXT: &str = include_str!("../../../assets/kubernetes/bootstrap-policy.yaml");
+const POLICY_YAML: &str = include_str!("../../../assets/kubernetes/bootstrap-policy.yaml");
 const GROUP: &str = "rbac.authorization.k8s.io";
 const LABEL: (&str, &str) = ("kubernetes.io/bootstrapping", "rbac-defaults");
 const ANNOTATION: (&str, &str) = ("rbac.authorization.kubernetes.io/autoupdate", "true");
-const AGGREGATE: &str = "rbac.authorization.k8s.io/aggregate-to-";
-/// What the roles of controllers are called. Source: `saRolePrefix`.
-const CONTROLLER: &str = "system:controller:";
+const AGGREGATE_LABEL_PREFIX: &str = "rbac.authorization.k8s.io/aggregate-to-";
+/// Source: `saRolePrefix`.
+const CONTROLLER_ROLE_PREFIX: &str = "system:controller:";
 
-/// The file.
+/// The contents of `bootstrap-policy.yaml`.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct Policy {
-    cluster_roles: Vec<RoleLine>,
-    controllers: Vec<RoleLine>,
-    cluster_role_bindings: Vec<BindingLine>,
-    roles: Vec<RoleLine>,
-    role_bindings: Vec<BindingLine>,
-    driver: Vec<RoleLine>,
-    driver_bindings: Vec<BindingLine>,
+    cluster_roles: Vec<RoleEntry>,
+    controllers: Vec<RoleEntry>,
+    cluster_role_bindings: Vec<BindingEntry>,
+    roles: Vec<RoleEntry>,
+    role_bindings: Vec<BindingEntry>,
+    driver: Vec<RoleEntry>,
+    driver_bindings: Vec<BindingEntry>,
 }
 
-/// A role.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct RoleLine {
+struct RoleEntry {
     name: String,
     #[serde(default)]
     namespace: Option<String>,
@@ -48,10 +47,9 @@ struct RoleLine {
     rules: Vec<PolicyRule>,
 }
 
-/// A binding.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct BindingLine {
+struct BindingEntry {
     name: String,
     #[serde(default)]
     namespace: Option<String>,
@@ -61,15 +59,15 @@ struct BindingLine {
     subjects: Vec<Subject>,
 }
 
-/// Roles first, then what binds them.
+/// Each role precedes its bindings.
 pub(super) fn objects() -> &'static [Object] {
     static OBJECTS: OnceLock<Vec<Object>> = OnceLock::new();
-    OBJECTS.get_or_init(|| read().map(|policy| policy.objects()).unwrap_or_default())
+    OBJECTS.get_or_init(|| parse_policy().map(|policy| policy.objects()).unwrap_or_default())
 }
 
-/// The file, read; a test holds that it can be.
-fn read() -> Option<Policy> {
-    let documents = yaml::read("bootstrap-policy.yaml", TEXT).ok()?;
+/// A test ensures that this succeeds.
+fn parse_policy() -> Option<Policy> {
+    let documents = yaml::read("bootstrap-policy.yaml", POLICY_YAML).ok()?;
     podlab_model::from_value(documents.into_iter().next()?.value).ok()
 }
 
@@ -82,7 +80,7 @@ impl Policy {
         }
         for mut role in self.controllers {
             let account = std::mem::take(&mut role.name);
-            role.name = format!("{CONTROLLER}{account}");
+            role.name = format!("{CONTROLLER_ROLE_PREFIX}{account}");
             let subject = Subject {
                 kind: "ServiceAccount".into(),
                 name: account,
@@ -90,28 +88,28 @@ impl Policy {
                 ..Subject::default()
             };
             let (name, subjects) = (role.name.clone(), vec![subject]);
-            bindings.push(BindingLine { name, namespace: None, role: None, subjects });
+            bindings.push(BindingEntry { name, namespace: None, role: None, subjects });
             objects.push(role.cluster_role().into());
         }
         objects.extend(self.roles.into_iter().map(|role| Object::from(role.role())));
         let bindings = self.cluster_role_bindings.into_iter().chain(bindings);
         objects.extend(bindings.map(|binding| Object::from(binding.cluster_binding())));
         objects.extend(self.role_bindings.into_iter().map(|binding| Object::from(binding.binding())));
-        let own: Vec<Object> = self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
-        let bound = self.driver_bindings.into_iter().map(|binding| Object::from(binding.cluster_binding()));
-        objects.extend(own.into_iter().chain(bound).map(without_marks));
+        let driver_roles: Vec<Object> = self.driver.into_iter().map(|role| role.cluster_role().into()).collect();
+        let driver_bindings = self.driver_bindings.into_iter().map(|binding| Object::from(binding.cluster_binding()));
+        objects.extend(driver_roles.into_iter().chain(driver_bindings).map(without_bootstrap_metadata));
         objects
     }
 }
 
-impl RoleLine {
+impl RoleEntry {
     fn cluster_role(self) -> ClusterRole {
         let mut metadata = metadata(&self.name, None);
         if let Some(target) = self.aggregates_to {
-            metadata.labels.get_or_insert_default().insert(format!("{AGGREGATE}{target}"), "true".into());
+            metadata.labels.get_or_insert_default().insert(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".into());
         }
         let aggregation_rule = self.aggregates.map(|target| {
-            let labels = [(format!("{AGGREGATE}{target}"), "true".to_owned())].into();
+            let labels = [(format!("{AGGREGATE_LABEL_PREFIX}{target}"), "true".to_owned())].into();
             let selector = LabelSelector { match_labels: Some(labels), ..LabelSelector::default() };
             AggregationRule { cluster_role_selectors: Some(vec![selector]) }
         });
@@ -123,7 +121,7 @@ impl RoleLine {
     }
 }
 
-impl BindingLine {
+impl BindingEntry {
     fn reference(&self, kind: &str) -> RoleRef {
         let name = self.role.clone().unwrap_or_else(|| self.name.clone());
         RoleRef { api_group: Some(GROUP.into()), kind: kind.into(), name }
@@ -141,8 +139,8 @@ impl BindingLine {
     }
 }
 
-/// What is not part of the policy carries no marks of it.
-fn without_marks(mut object: Object) -> Object {
+/// The driver's objects are not part of upstream's policy, so they lack its label and annotation.
+fn without_bootstrap_metadata(mut object: Object) -> Object {
     let metadata = object.meta_mut();
     (metadata.labels, metadata.annotations) = (None, None);
     object
@@ -166,7 +164,7 @@ mod tests {
 
     #[test]
     fn the_policy_can_be_read_and_holds_what_every_cluster_has() {
-        assert!(read().is_some());
+        assert!(parse_policy().is_some());
         let named =
             |kind: Kind, name: &str| objects().iter().any(|object| object.kind() == kind && object.name() == name);
         for role in ["cluster-admin", "admin", "edit", "view", "system:node", "system:controller:replicaset-controller"]

@@ -1,4 +1,5 @@
-//! Server-side apply: laying a configuration over the live object, giving up what is no longer applied, asking the others.
+//! Server-side apply: merges a configuration into the live object, prunes fields that are no longer applied, and detects
+//! conflicts.
 //!
 //! Source: `structured-merge-diff/merge/update.go`, `managedfields/internal/{structuredmerge,lastappliedmanager,
 //! lastappliedupdater,skipnonapplied}.go`.
@@ -8,23 +9,21 @@ use serde_json::Value;
 use crate::decode;
 use crate::status::{Reason, Status};
 use podlab_engine::SimTime;
-use podlab_model::fields::{Comparison, FieldSet, Shape, gather, merge, remove, validate};
+use podlab_model::fields::{Comparison, FieldSet, MergeSchema, gather, merge, remove, validate};
 use podlab_model::{Kind, Meta, Object, json_text};
 
-use super::conflict::{Conflict, refusal};
-use super::manager::{Managers, Operation, Owned, stamp};
-use super::update::{Door, as_go, managed, nothing};
+use super::conflict::{Conflict, conflict_status};
+use super::manager::{Managers, Operation, OwnedFields, entry_time};
+use super::update::{WriteTarget, strip_unmanaged, to_go_value, zero_value};
 
-/// The manager that kubectl is unless told otherwise; it takes over what its client-side apply left.
+/// kubectl's default field manager, which may take over fields written by client-side apply.
 const KUBECTL: &str = "kubectl";
 const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
-/// Who manages what was there before anybody was written down.
+/// The manager assigned to existing fields when an object without managed fields is first applied.
 const BEFORE_FIRST_APPLY: &str = "before-first-apply";
 
-/// A request to apply.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Application<'a> {
-    /// What is to be so.
+pub(crate) struct ApplyRequest<'a> {
     pub(crate) configuration: &'a Value,
     pub(crate) manager: &'a str,
     pub(crate) force: bool,
@@ -33,51 +32,55 @@ pub(crate) struct Application<'a> {
     pub(crate) now: SimTime,
 }
 
-/// The object that applying makes of `live` (`None`: nothing yet), and its managers.
+/// Returns the resulting object and its managers. `live` is `None` if the object does not exist.
 ///
 /// # Errors
-/// 400 for what cannot be applied, 500 for fields that the kind does not have, 409 when others are in the way.
+/// 400 for an invalid configuration, 500 for unknown fields, 409 for conflicts with other managers.
 pub(crate) fn apply(
     live: Option<&Object>,
     managers: Managers,
-    wanted: Application<'_>,
+    request: ApplyRequest<'_>,
 ) -> Result<(Value, Managers), Box<Status>> {
-    wanted.check()?;
-    let shape = wanted.door().shape();
-    let before = live.map_or_else(|| nothing(shape), |live| as_go(live, shape));
+    request.validate_configuration()?;
+    let shape = request.target().shape();
+    let before = live.map_or_else(|| zero_value(shape), |live| to_go_value(live, shape));
     let raw = live.map_or_else(|| Value::Object(serde_json::Map::new()), Object::to_value);
     let mut managers = managers;
     if managers.is_empty() && live.is_some() {
-        managers =
-            managers.updated(&nothing(shape), &before, BEFORE_FIRST_APPLY, wanted.door(), Some(stamp(wanted.now)));
+        managers = managers.after_update(
+            &zero_value(shape),
+            &before,
+            BEFORE_FIRST_APPLY,
+            request.target(),
+            Some(entry_time(request.now)),
+        );
     }
-    let outcome = wanted.merged(&raw, &before, managers.clone(), wanted.force);
+    let outcome = request.try_merge(&raw, &before, managers.clone(), request.force);
     let outcome = match outcome {
-        Err(conflicts) if wanted.manager == KUBECTL => {
-            match live.and_then(|live| allowed(live, &before, shape, wanted.kind)) {
-                Some(allowed) if conflicts.iter().all(|one| allowed.has(&one.path)) => {
-                    wanted.merged(&raw, &before, managers, true)
+        Err(conflicts) if request.manager == KUBECTL => {
+            match live.and_then(|live| client_side_applied_fields(live, &before, shape, request.kind)) {
+                Some(allowed) if conflicts.iter().all(|one| allowed.contains(&one.path)) => {
+                    request.try_merge(&raw, &before, managers, true)
                 }
-                Some(allowed) => Err(conflicts.into_iter().filter(|one| !allowed.has(&one.path)).collect()),
+                Some(allowed) => Err(conflicts.into_iter().filter(|one| !allowed.contains(&one.path)).collect()),
                 None => Err(conflicts),
             }
         }
         outcome => outcome,
     };
-    let (mut object, managers) = outcome.map_err(|conflicts| refusal(&conflicts))?;
-    if wanted.manager == KUBECTL {
-        keep_last_applied(&mut object, wanted.configuration);
+    let (mut object, managers) = outcome.map_err(|conflicts| conflict_status(&conflicts))?;
+    if request.manager == KUBECTL {
+        update_last_applied(&mut object, request.configuration);
     }
     Ok((object, managers))
 }
 
-impl Application<'_> {
-    fn door(&self) -> Door<'_> {
-        Door { kind: self.kind, subresource: self.subresource }
+impl ApplyRequest<'_> {
+    fn target(&self) -> WriteTarget<'_> {
+        WriteTarget { kind: self.kind, subresource: self.subresource }
     }
 
-    /// Whether the configuration may be applied at all.
-    fn check(&self) -> Result<(), Box<Status>> {
+    fn validate_configuration(&self) -> Result<(), Box<Status>> {
         let text = |field: &str| self.configuration.get(field).and_then(Value::as_str).unwrap_or_default();
         let (version, kind) = (text("apiVersion"), text("kind"));
         if kind.is_empty() {
@@ -87,71 +90,71 @@ impl Application<'_> {
             let version = if version.contains('/') { version.to_owned() } else { format!("/{version}") };
             format!("{version}, Kind={kind}")
         };
-        if !self.kind.info().is(version, kind) {
+        if !self.kind.info().matches_gvk(version, kind) {
             return Err(Box::new(Status::bad_request(format!("invalid object type: {}", gvk(version, kind)))));
         }
         if self.configuration["metadata"].get("managedFields").is_some_and(|fields| !fields.is_null()) {
             return Err(Box::new(Status::bad_request("metadata.managedFields must be nil")));
         }
-        let untyped = |why: String| {
+        let conversion_error = |detail: String| {
             let meta = |field: &str| self.configuration["metadata"][field].as_str().unwrap_or_default().to_owned();
-            let what = format!("{}/{}; {}", meta("namespace"), meta("name"), gvk(version, kind));
-            let message = format!("failed to create typed patch object ({what}): {why}");
+            let object_id = format!("{}/{}; {}", meta("namespace"), meta("name"), gvk(version, kind));
+            let message = format!("failed to create typed patch object ({object_id}): {detail}");
             Box::new(Status::new(500, Reason::Unknown, message))
         };
-        validate(self.configuration, self.door().shape()).map_err(untyped)?;
+        validate(self.configuration, self.target().shape()).map_err(conversion_error)?;
         let (_, unknown) = decode::patched(self.kind, self.configuration.clone()).map_err(|error| {
             let found = value_at(self.configuration, &error.path);
-            let place = typed_path(self.configuration, &error.path, self.door().shape());
-            untyped(format!("{place}: {}", mismatch(&error.message, found)))
+            let formatted = typed_path(self.configuration, &error.path, self.target().shape());
+            conversion_error(format!("{formatted}: {}", type_mismatch(&error.message, found)))
         })?;
-        let faults: Vec<_> = unknown
+        let errors: Vec<_> = unknown
             .iter()
-            .map(|path| typed_path(self.configuration, path, self.door().shape()) + ": field not declared in schema")
+            .map(|path| typed_path(self.configuration, path, self.target().shape()) + ": field not declared in schema")
             .collect();
-        match &faults[..] {
+        match &errors[..] {
             [] => Ok(()),
-            [only] => Err(untyped(only.clone())),
-            all => Err(untyped(format!("errors:\n  {}", all.join("\n  ")))),
+            [only] => Err(conversion_error(only.clone())),
+            all => Err(conversion_error(format!("errors:\n  {}", all.join("\n  ")))),
         }
     }
 
-    /// The live object with the configuration laid over it, unless others are in the way.
-    fn merged(
+    /// Merges the configuration into the live object, or returns the conflicts.
+    fn try_merge(
         &self,
         raw: &Value,
         before: &Value,
         mut managers: Managers,
         force: bool,
     ) -> Result<(Value, Managers), Vec<Conflict>> {
-        let (door, shape) = (self.door(), self.door().shape());
-        let me = door.manager(self.manager, Operation::Apply);
-        let last = managers.0.get(&me).cloned();
-        let fields = gather(self.configuration, shape).outside(&door.reset());
+        let (target, shape) = (self.target(), self.target().shape());
+        let applier = target.manager(self.manager, Operation::Apply);
+        let last = managers.0.get(&applier).cloned();
+        let fields = gather(self.configuration, shape).recursive_difference(&target.reset_fields());
         let time = last.as_ref().and_then(|last| last.time.clone());
-        managers.0.insert(me.clone(), Owned { fields, api_version: door.kind.api_version(), time });
+        managers.0.insert(applier.clone(), OwnedFields { fields, api_version: target.kind.api_version(), time });
         let mut merged = merge(raw, self.configuration, shape);
         if let Some(last) = last.filter(|last| !last.fields.is_empty()) {
             merged = prune(&merged, &managers, &last.fields, shape);
         }
         let mut after = merged.clone();
-        shape.fill(&mut after);
-        let mut here = before.clone();
-        // What no client writes is the same on both sides.
-        if let (Some(after), Some(here)) = (after["metadata"].as_object(), here["metadata"].as_object_mut()) {
+        shape.fill_zero_values(&mut after);
+        let mut current = before.clone();
+        // Server-set deletion fields must not count as changes.
+        if let (Some(after), Some(here)) = (after["metadata"].as_object(), current["metadata"].as_object_mut()) {
             for field in ["deletionTimestamp", "deletionGracePeriodSeconds"] {
                 here.extend(after.get(field).map(|value| (field.to_owned(), value.clone())));
             }
         }
-        let compared = Comparison::between(&here, &after, shape).outside(&door.reset());
-        let conflicts = managers.take_over(&compared, Some(&me), force, door.kind);
+        let compared = Comparison::between(&current, &after, shape).excluding(&target.reset_fields());
+        let conflicts = managers.take_over(&compared, Some(&applier), force, target.kind);
         if !conflicts.is_empty() {
             return Err(conflicts);
         }
-        if let Some(mine) = managers.0.get_mut(&me) {
-            mine.fields = managed(&mine.fields);
-            if here != after {
-                mine.time = Some(stamp(self.now));
+        if let Some(applier_entry) = managers.0.get_mut(&applier) {
+            applier_entry.fields = strip_unmanaged(&applier_entry.fields);
+            if current != after {
+                applier_entry.time = Some(entry_time(self.now));
             }
         }
         managers.0.retain(|_, owned| !owned.fields.is_empty());
@@ -159,19 +162,25 @@ impl Application<'_> {
     }
 }
 
-/// Takes away what the manager applied last time, does not apply now, and nobody else manages.
-fn prune(merged: &Value, managers: &Managers, last: &FieldSet, shape: Shape<'_>) -> Value {
-    let of = |value: &Value| gather(value, shape).with_declared(shape);
-    let last = last.with_declared(shape);
-    let everything = of(merged);
+/// Removes the fields that the manager applied last time and that no manager owns any more.
+fn prune(merged: &Value, managers: &Managers, last: &FieldSet, shape: MergeSchema<'_>) -> Value {
+    let fields_of = |value: &Value| gather(value, shape).with_declared_ancestors(shape);
+    let last = last.with_declared_ancestors(shape);
+    let everything = fields_of(merged);
     let pruned = remove(merged, &last, shape);
-    let owned = managers.0.values().fold(FieldSet::default(), |all, one| all.union(&one.fields)).with_declared(shape);
-    let pruned = remove(merged, &everything.difference(&of(&pruned).union(&owned)), shape);
-    remove(merged, &everything.difference(&of(&pruned)).intersection(&last), shape)
+    let owned =
+        managers.0.values().fold(FieldSet::default(), |all, one| all.union(&one.fields)).with_declared_ancestors(shape);
+    let pruned = remove(merged, &everything.difference(&fields_of(&pruned).union(&owned)), shape);
+    remove(merged, &everything.difference(&fields_of(&pruned)).intersection(&last), shape)
 }
 
-/// What kubectl may take over because its client-side apply has put it there.
-fn allowed(live: &Object, live_value: &Value, shape: Shape<'_>, kind: Kind) -> Option<FieldSet> {
+/// The fields that still match the last-applied annotation; kubectl may take them over without a conflict.
+fn client_side_applied_fields(
+    live: &Object,
+    live_value: &Value,
+    shape: MergeSchema<'_>,
+    kind: Kind,
+) -> Option<FieldSet> {
     let text = live.meta().annotation(LAST_APPLIED).filter(|text| !text.is_empty())?;
     let applied: Value = serde_json::from_str(text).ok()?;
     if applied["apiVersion"].as_str() != Some(&kind.api_version()) {
@@ -182,10 +191,10 @@ fn allowed(live: &Object, live_value: &Value, shape: Shape<'_>, kind: Kind) -> O
     Some(fields.difference(&compared.modified).difference(&compared.added).difference(&compared.removed))
 }
 
-/// kubectl's annotation follows what it applies, where there is one.
-fn keep_last_applied(object: &mut Value, configuration: &Value) {
-    let has_one = object["metadata"]["annotations"][LAST_APPLIED].as_str().is_some_and(|text| !text.is_empty());
-    if !has_one {
+/// Updates kubectl's last-applied annotation if the object has one.
+fn update_last_applied(object: &mut Value, configuration: &Value) {
+    let has_annotation = object["metadata"]["annotations"][LAST_APPLIED].as_str().is_some_and(|text| !text.is_empty());
+    if !has_annotation {
         return;
     }
     let mut applied = configuration.clone();
@@ -196,39 +205,39 @@ fn keep_last_applied(object: &mut Value, configuration: &Value) {
 }
 
 /// `spec.containers[0].image` as `.spec.containers[name="app"].image`.
-fn typed_path(value: &Value, path: &str, shape: Shape<'_>) -> String {
-    let (mut place, mut here, mut shape) = (String::new(), value, shape);
-    for step in steps(path) {
+fn typed_path(value: &Value, path: &str, shape: MergeSchema<'_>) -> String {
+    let (mut formatted, mut here, mut shape) = (String::new(), value, shape);
+    for step in path_segments(path) {
         match step {
             Ok(name) => {
-                place.push_str(&format!(".{name}"));
+                formatted.push_str(&format!(".{name}"));
                 (here, shape) = (&here[name], shape.field(name));
             }
             Err(index) => {
-                let element = shape.element_of(&here[index]).ok().filter(|_| shape.is_associative());
-                place.push_str(&element.map_or_else(|| format!("[{index}]"), |element| element.to_string()));
+                let element = shape.path_element(&here[index]).ok().filter(|_| shape.is_associative());
+                formatted.push_str(&element.map_or_else(|| format!("[{index}]"), |element| element.to_string()));
                 (here, shape) = (&here[index], shape.elements());
             }
         }
     }
-    place
+    formatted
 }
 
 fn value_at<'v>(value: &'v Value, path: &str) -> &'v Value {
-    steps(path).into_iter().fold(value, |here, step| match step {
+    path_segments(path).into_iter().fold(value, |here, step| match step {
         Ok(name) => &here[name],
         Err(index) => &here[index],
     })
 }
 
-/// The names and indices of a path.
-fn steps(path: &str) -> Vec<Result<&str, usize>> {
+/// `Ok` is a field name, `Err` a list index.
+fn path_segments(path: &str) -> Vec<Result<&str, usize>> {
     let parts = path.split(['.', '[']).filter(|part| !part.is_empty());
     parts.map(|part| part.strip_suffix(']').and_then(|index| index.parse().ok()).map_or(Ok(part), Err)).collect()
 }
 
-/// What structured-merge-diff says of a wrong type. Source: `typed/validate.go`.
-fn mismatch(message: &str, found: &Value) -> String {
+/// The message of structured-merge-diff for a wrong type. Source: `typed/validate.go`.
+fn type_mismatch(message: &str, found: &Value) -> String {
     let expected = message.rsplit("expected ").next().unwrap_or_default();
     let go = |value: &Value| format!("&{{{}}}", podlab_model::patch::go_print(value));
     if expected.starts_with("a map") || expected.starts_with("struct") {

@@ -1,26 +1,26 @@
-//! What stands in the way of an apply, in upstream's words. Source: `managedfields/internal/conflict.go`.
+//! Server-side apply conflicts, with upstream's messages. Source: `managedfields/internal/conflict.go`.
 
 use std::collections::BTreeMap;
 
 use crate::status::{Details, FieldCause, Reason, Status};
-use podlab_model::fields::Element;
+use podlab_model::fields::PathElement;
 
 use super::manager::{Manager, Operation};
 
-/// A field that someone else manages.
+/// A field that another manager owns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Conflict {
     pub(super) manager: Manager,
-    pub(super) path: Vec<Element>,
+    pub(super) path: Vec<PathElement>,
 }
 
-/// 409 with every field that is in the way.
-pub(super) fn refusal(conflicts: &[Conflict]) -> Box<Status> {
+/// 409 with one cause per conflicting field.
+pub(super) fn conflict_status(conflicts: &[Conflict]) -> Box<Status> {
     let mut status = Status::new(409, Reason::Conflict, message(conflicts));
     let cause = |one: &Conflict| FieldCause {
         reason: "FieldManagerConflict".into(),
-        message: format!("conflict with {}", named(&one.manager)),
-        field: text(&one.path),
+        message: format!("conflict with {}", format_manager(&one.manager)),
+        field: format_path(&one.path),
     };
     let causes = conflicts.iter().map(cause).collect();
     status.details = Some(Box::new(Details { causes, ..Details::default() }));
@@ -29,24 +29,28 @@ pub(super) fn refusal(conflicts: &[Conflict]) -> Box<Status> {
 
 fn message(conflicts: &[Conflict]) -> String {
     if let [only] = conflicts {
-        return format!("Apply failed with 1 conflict: conflict with {}: {}", named(&only.manager), text(&only.path));
+        return format!(
+            "Apply failed with 1 conflict: conflict with {}: {}",
+            format_manager(&only.manager),
+            format_path(&only.path)
+        );
     }
     let mut by_manager: BTreeMap<&Manager, Vec<String>> = BTreeMap::new();
     for conflict in conflicts {
-        by_manager.entry(&conflict.manager).or_default().push(format!("- {}", text(&conflict.path)));
+        by_manager.entry(&conflict.manager).or_default().push(format!("- {}", format_path(&conflict.path)));
     }
     let blocks = by_manager
         .into_iter()
-        .map(|(manager, paths)| format!("conflicts with {}:\n{}", named(manager), paths.join("\n")));
+        .map(|(manager, paths)| format!("conflicts with {}:\n{}", format_manager(manager), paths.join("\n")));
     format!("Apply failed with {} conflicts: {}", conflicts.len(), blocks.collect::<Vec<_>>().join("\n"))
 }
 
 /// `.spec.template.spec.containers[name="app"].image`.
-fn text(path: &[Element]) -> String {
+fn format_path(path: &[PathElement]) -> String {
     path.iter().map(ToString::to_string).collect()
 }
 
-fn named(manager: &Manager) -> String {
+fn format_manager(manager: &Manager) -> String {
     let mut name = format!("{:?}", manager.name);
     if !manager.subresource.is_empty() {
         name.push_str(&format!(" with subresource {:?}", manager.subresource));

@@ -1,4 +1,4 @@
-//! The managers of an object's fields, and `metadata.managedFields`, in which they are written down.
+//! Field managers and their encoding in `metadata.managedFields`.
 //!
 //! Source: `managedfields/internal/managedfields.go`, `capmanagers.go`.
 
@@ -8,16 +8,14 @@ use podlab_model::fields::FieldSet;
 use podlab_model::metav1::{FieldsV1, ManagedFieldsEntry, ObjectMeta, Time};
 use podlab_model::{Kind, time};
 
-/// So many managers of updates are told apart; the oldest of more become one. Source: `DefaultMaxUpdateManagers`.
+/// Beyond this number, the oldest update managers are merged. Source: `DefaultMaxUpdateManagers`.
 const UPDATERS_MAX: usize = 10;
-const ANCIENT: &str = "ancient-changes";
+const ANCIENT_CHANGES: &str = "ancient-changes";
 
-/// How a manager came by its fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Operation {
-    /// It applied them.
     Apply,
-    /// It created, updated or patched them.
+    /// Create, update or patch.
     Update,
 }
 
@@ -30,63 +28,56 @@ impl Operation {
     }
 }
 
-/// A manager, and how it manages.
+/// The identity of a `managedFields` entry.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Manager {
     pub(super) name: String,
     pub(super) operation: Operation,
-    /// The version through which it updates; empty for those who apply, who are the same in every version.
+    /// Empty for `Apply`, whose identity does not depend on the version.
     pub(super) api_version: String,
     pub(super) subresource: String,
 }
 
-/// What a manager manages.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Owned {
+pub(super) struct OwnedFields {
     pub(super) fields: FieldSet,
     /// The version in which the fields are named.
     pub(super) api_version: String,
-    /// Of its last write.
+    /// The time of the manager's last write.
     pub(super) time: Option<Time>,
 }
 
 /// The managers of one object.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Managers(pub(super) BTreeMap<Manager, Owned>);
+pub(crate) struct Managers(pub(super) BTreeMap<Manager, OwnedFields>);
 
-/// What a request says of managed fields.
+/// The meaning of `metadata.managedFields` in a request body.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Given {
-    /// Nothing, or nothing that can be read: they stay as they are.
-    Nothing,
-    /// They are to be forgotten.
+pub(crate) enum SubmittedManagers {
+    /// The field is absent or invalid.
+    Keep,
     Reset,
-    /// They are to be these.
-    These(Managers),
+    Replace(Managers),
 }
 
-impl Given {
-    /// Takes what an object says of managed fields out of it.
+impl SubmittedManagers {
+    /// Removes `managedFields` from `meta` and interprets it.
     pub(crate) fn take(meta: &mut ObjectMeta) -> Self {
-        let Some(entries) = meta.managed_fields.take() else { return Self::Nothing };
+        let Some(entries) = meta.managed_fields.take() else { return Self::Keep };
         // An empty list, or a list with an empty entry.
         if entries.is_empty() || entries == [ManagedFieldsEntry::default()] {
             return Self::Reset;
         }
-        Managers::decode(&entries).map_or(Self::Nothing, Self::These)
+        Managers::decode(&entries).map_or(Self::Keep, Self::Replace)
     }
 }
 
 impl Managers {
-    /// Whether nobody manages anything.
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Reads `metadata.managedFields`.
-    ///
-    /// # Errors
-    /// In upstream's words.
+    /// Parses `metadata.managedFields`; errors use upstream's messages.
     pub(crate) fn decode(entries: &[ManagedFieldsEntry]) -> Result<Self, String> {
         let mut managers = Self::default();
         for (index, entry) in entries.iter().enumerate() {
@@ -113,21 +104,21 @@ impl Managers {
                 api_version: if operation == Operation::Apply { String::new() } else { api_version.clone() },
                 subresource: text(&entry.subresource),
             };
-            managers.0.insert(manager, Owned { fields, api_version, time: entry.time.clone() });
+            managers.0.insert(manager, OwnedFields { fields, api_version, time: entry.time.clone() });
         }
         Ok(managers)
     }
 
-    /// Writes `metadata.managedFields`: those who apply first, then by time and name.
+    /// Builds `metadata.managedFields`: `Apply` entries first, then by time and name.
     pub(crate) fn encode(&self) -> Vec<ManagedFieldsEntry> {
-        let filled = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-        let entry = |(manager, owned): (&Manager, &Owned)| ManagedFieldsEntry {
+        let non_empty = |text: &str| (!text.is_empty()).then(|| text.to_owned());
+        let entry = |(manager, owned): (&Manager, &OwnedFields)| ManagedFieldsEntry {
             api_version: Some(owned.api_version.clone()),
             fields_type: Some("FieldsV1".into()),
             fields_v1: Some(FieldsV1(owned.fields.to_value())),
-            manager: filled(&manager.name),
+            manager: non_empty(&manager.name),
             operation: Some(manager.operation.as_str().into()),
-            subresource: filled(&manager.subresource),
+            subresource: non_empty(&manager.subresource),
             time: owned.time.clone(),
         };
         let mut entries: Vec<_> = self.0.iter().map(entry).collect();
@@ -140,29 +131,28 @@ impl Managers {
         entries
     }
 
-    /// Whether both say the same, whenever it was written.
-    pub(crate) fn same_but_times(&self, other: &Self) -> bool {
-        let bare = |one: &Self| -> Vec<_> {
+    pub(crate) fn eq_ignoring_times(&self, other: &Self) -> bool {
+        let without_times = |one: &Self| -> Vec<_> {
             one.0
                 .iter()
                 .map(|(manager, owned)| (manager.clone(), owned.fields.clone(), owned.api_version.clone()))
                 .collect()
         };
-        bare(self) == bare(other)
+        without_times(self) == without_times(other)
     }
 
-    /// Forgets managers that speak of the object in a version in which it is not served.
+    /// Drops entries whose API version is not served.
     pub(super) fn drop_unknown_versions(&mut self, kind: Kind) {
-        // All versions of a custom kind name their fields alike, but for a conversion that podlab does not have.
+        // podlab has no conversion, so all versions of a custom kind have the same fields.
         let is_custom = matches!(kind, Kind::Custom(_));
-        self.0.retain(|_, owned| is_custom || kind.info().is(&owned.api_version, kind.name()));
+        self.0.retain(|_, owned| is_custom || kind.info().matches_gvk(&owned.api_version, kind.name()));
     }
 
-    /// Puts the oldest of too many updates together.
-    pub(super) fn cap(&mut self) {
-        let age = |owned: &Owned| owned.time.as_ref().map_or(0, |time| time.0.as_second());
+    /// Merges the oldest update entries into `ancient-changes` until at most `UPDATERS_MAX` remain.
+    pub(super) fn cap_updaters(&mut self) {
+        let seconds = |owned: &OwnedFields| owned.time.as_ref().map_or(0, |time| time.0.as_second());
         let updaters = self.0.iter().filter(|(manager, _)| manager.operation == Operation::Update);
-        let mut updaters: Vec<_> = updaters.map(|(manager, owned)| (age(owned), manager.clone())).collect();
+        let mut updaters: Vec<_> = updaters.map(|(manager, owned)| (seconds(owned), manager.clone())).collect();
         updaters.sort();
         let mut count = updaters.len();
         let mut first: BTreeMap<String, Manager> = BTreeMap::new();
@@ -176,7 +166,7 @@ impl Managers {
                 continue;
             };
             let bucket = Manager {
-                name: ANCIENT.into(),
+                name: ANCIENT_CHANGES.into(),
                 operation: Operation::Update,
                 api_version: owned.api_version.clone(),
                 subresource: String::new(),
@@ -187,15 +177,14 @@ impl Managers {
                 self.0.insert(bucket.clone(), before);
             }
             self.0.remove(&manager);
-            let both = self.0.entry(bucket).or_default();
-            both.fields = both.fields.union(&owned.fields);
-            both.time = owned.time;
+            let merged = self.0.entry(bucket).or_default();
+            merged.fields = merged.fields.union(&owned.fields);
+            merged.time = owned.time;
             count -= 1;
         }
     }
 }
 
-/// An instant as an entry carries it.
-pub(super) fn stamp(at: podlab_engine::SimTime) -> Time {
+pub(super) fn entry_time(at: podlab_engine::SimTime) -> Time {
     time::time(at)
 }

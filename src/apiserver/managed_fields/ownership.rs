@@ -1,4 +1,4 @@
-//! Who manages what of one stored object, as notes from which the sets of fields are worked out when someone asks.
+//! The field ownership of one stored object: a chain of write records from which `managedFields` is computed on demand.
 
 use std::sync::Arc;
 
@@ -6,41 +6,40 @@ use podlab_engine::SimTime;
 use podlab_model::metav1::ManagedFieldsEntry;
 use podlab_model::{Kind, Object};
 
-use super::manager::{Managers, stamp};
+use super::manager::{Managers, entry_time};
 use super::snapshot::{Snapshot, same_meta};
-use super::update::{Door, as_go, nothing};
-use crate::alike::Alike;
+use super::update::{WriteTarget, to_go_value, zero_value};
+use crate::pod_interner::PodInterner;
 
-/// After so many notes they are worked out, so that no chain of old states grows.
-const NOTES_MAX: u8 = 6;
+/// A chain of this length is collapsed, which bounds the number of old states retained.
+const CHAIN_DEPTH_MAX: u8 = 6;
 
-/// Who manages what of an object. Cloning it copies a pointer.
+/// The field ownership of an object. Cloning it copies a pointer.
 #[derive(Clone, Debug, Default)]
 pub struct Ownership(Option<Arc<Node>>);
 
 #[derive(Debug)]
 enum Node {
     /// `metadata.managedFields` as JSON.
-    Known(Box<str>),
-    Note(Note),
+    Computed(Box<str>),
+    Deferred(WriteRecord),
 }
 
-/// A write.
 #[derive(Debug)]
-struct Note {
+struct WriteRecord {
     manager: Arc<str>,
     subresource: &'static str,
     at: SimTime,
-    /// What stood there before; `None`: nothing.
+    /// The state before the write; `None` for a create.
     from: Option<Snapshot>,
-    /// What was written; `None`: what stands there now, or the `from` of the next note.
+    /// The state written; `None` if it is the current object or the next record's `from`.
     to: Option<Snapshot>,
-    before: Ownership,
-    /// How many notes there are, this one included.
+    previous: Ownership,
+    /// The length of the chain, including this record.
     depth: u8,
 }
 
-/// Who writes, through which door.
+/// The field manager, subresource and time of a write.
 #[derive(Clone, Debug)]
 pub(crate) struct Writer {
     pub(crate) manager: Arc<str>,
@@ -48,58 +47,60 @@ pub(crate) struct Writer {
     pub(crate) now: SimTime,
 }
 
-/// Kinds of which a new object is stored as it was sent, but for what nobody manages.
+/// Kinds whose objects are stored as submitted, apart from unmanaged fields.
 fn is_stored_as_sent(kind: Kind) -> bool {
     matches!(kind, Kind::Event | Kind::Lease | Kind::EndpointSlice)
 }
 
 impl Ownership {
-    /// A new object: its creator manages all that it sent, with defaults, before admission has added anything.
-    pub(crate) fn created(writer: Writer, sent: &Object, alike: &mut Alike) -> Self {
-        let to = (!is_stored_as_sent(sent.kind())).then(|| Snapshot::of(sent, None, alike));
-        let created = Self::default().noted(writer, None, to);
-        // An object that says nothing belongs to nobody. Most say something; of these it takes a look.
-        let may_be_bare = matches!(sent.kind(), Kind::ServiceAccount | Kind::ConfigMap | Kind::Node | Kind::Endpoints);
-        if may_be_bare && created.managers(sent).is_empty() { Self::default() } else { created }
+    /// The creator owns everything that it sent, including defaults but not what admission adds.
+    pub(crate) fn after_create(writer: Writer, sent: &Object, interner: &mut PodInterner) -> Self {
+        let to = (!is_stored_as_sent(sent.kind())).then(|| Snapshot::capture(sent, None, interner));
+        let created = Self::default().with_record(writer, None, to);
+        // An object with no fields set has no manager. Only kinds that are likely to be empty are checked.
+        let may_be_empty = matches!(sent.kind(), Kind::ServiceAccount | Kind::ConfigMap | Kind::Node | Kind::Endpoints);
+        if may_be_empty && created.managers(sent).is_empty() { Self::default() } else { created }
     }
 
-    /// A change by a client; `sent` is what it asked for where that is not what will be stored.
-    pub(crate) fn changed(
+    /// Records a client's update; `sent` is the submitted object if it differs from the one to be stored.
+    pub(crate) fn after_update(
         &self,
         writer: Writer,
         old: &Object,
         sent: Option<&Object>,
         next: &Object,
-        alike: &mut Alike,
+        interner: &mut PodInterner,
     ) -> Self {
-        // Of an object that nobody manages nobody comes to manage anything, until someone applies.
+        // An object without managers stays untracked until its first apply.
         let Some(node) = &self.0 else { return Self::default() };
-        let to = sent.filter(|sent| !is_stored_as_sent(sent.kind())).map(|sent| Snapshot::of(sent, Some(sent), alike));
+        let to = sent
+            .filter(|sent| !is_stored_as_sent(sent.kind()))
+            .map(|sent| Snapshot::capture(sent, Some(sent), interner));
         match &**node {
-            // A row of writes by one manager is one write.
-            Node::Note(last) if to.is_none() && last.to.is_none() && last.is_by(&writer) => {
-                last.before.noted(writer, last.from.clone(), None)
+            // Consecutive writes by one manager are coalesced.
+            Node::Deferred(last) if to.is_none() && last.to.is_none() && last.is_by(&writer) => {
+                last.previous.with_record(writer, last.from.clone(), None)
             }
-            Node::Note(last) if last.depth >= NOTES_MAX => {
-                let known = Self::known(&self.managers(old));
-                known.noted(writer, Some(Snapshot::of(old, Some(next), alike)), to)
+            Node::Deferred(last) if last.depth >= CHAIN_DEPTH_MAX => {
+                let computed = Self::from_managers(&self.managers(old));
+                computed.with_record(writer, Some(Snapshot::capture(old, Some(next), interner)), to)
             }
-            _ => self.noted(writer, Some(Snapshot::of(old, Some(next), alike)), to),
+            _ => self.with_record(writer, Some(Snapshot::capture(old, Some(next), interner)), to),
         }
     }
 
-    /// A change of which nobody is told the manager: a binding, a deletion that has begun.
-    pub(crate) fn unnoticed(&self, old: &Object, new: &Object, alike: &mut Alike) -> Self {
+    /// Records a change that has no manager: a binding, or the start of a deletion.
+    pub(crate) fn after_untracked_update(&self, old: &Object, new: &Object, interner: &mut PodInterner) -> Self {
         match self.0.as_deref() {
-            Some(Node::Note(last)) if last.to.is_none() && !differs_only_in_deletion(old, new) => {
-                let to = Some(Snapshot::of(old, Some(new), alike));
-                Self(Some(Arc::new(Node::Note(Note {
+            Some(Node::Deferred(last)) if last.to.is_none() && !differs_only_in_deletion(old, new) => {
+                let to = Some(Snapshot::capture(old, Some(new), interner));
+                Self(Some(Arc::new(Node::Deferred(WriteRecord {
                     manager: Arc::clone(&last.manager),
                     subresource: last.subresource,
                     at: last.at,
                     from: last.from.clone(),
                     to,
-                    before: last.before.clone(),
+                    previous: last.previous.clone(),
                     depth: last.depth,
                 }))))
             }
@@ -107,56 +108,54 @@ impl Ownership {
         }
     }
 
-    /// The managers are these.
-    pub(crate) fn known(managers: &Managers) -> Self {
+    pub(crate) fn from_managers(managers: &Managers) -> Self {
         if managers.is_empty() {
             return Self::default();
         }
-        // Entries are plain data: they have no way not to be written.
+        // Serialising plain data cannot fail.
         let text = serde_json::to_string(&managers.encode()).unwrap_or_default();
-        Self(Some(Arc::new(Node::Known(text.into()))))
+        Self(Some(Arc::new(Node::Computed(text.into()))))
     }
 
-    /// Whether this is the outcome of a request that spoke of managed fields itself, and it is another than `before`.
+    /// Whether a request explicitly set managers that differ from `before`.
     pub(crate) fn differs(&self, before: &Self, object: &Object) -> bool {
         match (self.0.as_deref(), before.0.as_deref()) {
-            (None, None) | (Some(Node::Note(_)), _) => false,
-            (Some(Node::Known(one)), Some(Node::Known(other))) if one == other => false,
-            _ => !self.managers(object).same_but_times(&before.managers(object)),
+            (None, None) | (Some(Node::Deferred(_)), _) => false,
+            (Some(Node::Computed(one)), Some(Node::Computed(other))) if one == other => false,
+            _ => !self.managers(object).eq_ignoring_times(&before.managers(object)),
         }
     }
 
-    /// The managers of `object`, which this is stored with.
+    /// Computes the managers; `object` must be the one that this is stored with.
     pub(crate) fn managers(&self, object: &Object) -> Managers {
         match self.0.as_deref() {
             None => Managers::default(),
-            Some(Node::Known(text)) => {
+            Some(Node::Computed(text)) => {
                 let entries: Vec<ManagedFieldsEntry> = serde_json::from_str(text).unwrap_or_default();
                 Managers::decode(&entries).unwrap_or_default()
             }
-            Some(Node::Note(note)) => {
-                let to = note.to.as_ref().map_or_else(|| object.clone(), |to| to.restore(object));
-                let from = note.from.as_ref().map(|from| from.restore(&to));
-                let before = from.as_ref().map(|from| note.before.managers(from)).unwrap_or_default();
-                note.done(before, from.as_ref(), &to)
+            Some(Node::Deferred(record)) => {
+                let to = record.to.as_ref().map_or_else(|| object.clone(), |to| to.restore(object));
+                let from = record.from.as_ref().map(|from| from.restore(&to));
+                let before = from.as_ref().map(|from| record.previous.managers(from)).unwrap_or_default();
+                record.replay(before, from.as_ref(), &to)
             }
         }
     }
 
-    /// The managers of a new object whose creator has named some itself.
-    pub(crate) fn over(&self, given: Managers, object: &Object) -> Managers {
+    /// The managers of a new object whose creator submitted `managedFields`.
+    pub(crate) fn managers_on_top_of(&self, given: Managers, object: &Object) -> Managers {
         match self.0.as_deref() {
-            Some(Node::Note(note)) => {
-                let to = note.to.as_ref().map_or_else(|| object.clone(), |to| to.restore(object));
-                note.done(given, None, &to)
+            Some(Node::Deferred(record)) => {
+                let to = record.to.as_ref().map_or_else(|| object.clone(), |to| to.restore(object));
+                record.replay(given, None, &to)
             }
             _ => given,
         }
     }
 
-    /// `object` with its `metadata.managedFields`.
     #[must_use]
-    pub fn shown(&self, object: Object) -> Object {
+    pub fn with_managed_fields(&self, object: Object) -> Object {
         if self.0.is_none() {
             return object;
         }
@@ -166,33 +165,41 @@ impl Ownership {
         object
     }
 
-    fn noted(&self, writer: Writer, from: Option<Snapshot>, to: Option<Snapshot>) -> Self {
+    fn with_record(&self, writer: Writer, from: Option<Snapshot>, to: Option<Snapshot>) -> Self {
         let depth = match self.0.as_deref() {
-            Some(Node::Note(last)) => last.depth + 1,
+            Some(Node::Deferred(last)) => last.depth + 1,
             _ => 1,
         };
         let Writer { manager, subresource, now } = writer;
-        Self(Some(Arc::new(Node::Note(Note { manager, subresource, at: now, from, to, before: self.clone(), depth }))))
+        Self(Some(Arc::new(Node::Deferred(WriteRecord {
+            manager,
+            subresource,
+            at: now,
+            from,
+            to,
+            previous: self.clone(),
+            depth,
+        }))))
     }
 }
 
-impl Note {
+impl WriteRecord {
     fn is_by(&self, writer: &Writer) -> bool {
         self.manager == writer.manager && self.subresource == writer.subresource
     }
 
-    /// What the write made of the managers that there were.
-    fn done(&self, before: Managers, from: Option<&Object>, to: &Object) -> Managers {
-        let door = Door { kind: to.kind(), subresource: self.subresource };
-        let shape = door.shape();
-        let old = from.map_or_else(|| nothing(shape), |from| as_go(from, shape));
+    /// Applies this write to the previous managers.
+    fn replay(&self, before: Managers, from: Option<&Object>, to: &Object) -> Managers {
+        let target = WriteTarget { kind: to.kind(), subresource: self.subresource };
+        let shape = target.shape();
+        let old = from.map_or_else(|| zero_value(shape), |from| to_go_value(from, shape));
         // Upstream loses the time of a manager that scales for the first time.
-        let time = (self.subresource != "scale").then(|| stamp(self.at));
-        before.updated(&old, &as_go(to, shape), &self.manager, door, time)
+        let time = (self.subresource != "scale").then(|| entry_time(self.at));
+        before.after_update(&old, &to_go_value(to, shape), &self.manager, target, time)
     }
 }
 
-/// Whether two states differ in nothing but that a deletion has begun.
+/// Whether the only difference is the deletion metadata; detected for Pods only.
 fn differs_only_in_deletion(old: &Object, new: &Object) -> bool {
     match (old, new) {
         (Object::Pod(one), Object::Pod(other)) => {

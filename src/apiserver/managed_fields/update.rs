@@ -1,15 +1,15 @@
-//! What an update does to the managers of an object's fields: who changed a field manages it from then on, alone.
+//! Field ownership on update: the manager that changes a field becomes its sole owner.
 //!
 //! Source: `structured-merge-diff/merge/update.go`, `managedfields/internal/{managedfieldsupdater,stripmeta}.go`.
 
 use serde_json::Value;
 
-use podlab_model::fields::{Comparison, FieldSet, Shape};
+use podlab_model::fields::{Comparison, FieldSet, MergeSchema};
 use podlab_model::metav1::Time;
 use podlab_model::{Kind, Object};
 
 use super::conflict::Conflict;
-use super::manager::{Manager, Managers, Operation, Owned};
+use super::manager::{Manager, Managers, Operation, OwnedFields};
 
 /// Fields that nobody manages. Source: `stripmeta.go`.
 const UNMANAGED: [&[&str]; 12] = [
@@ -27,83 +27,89 @@ const UNMANAGED: [&[&str]; 12] = [
     &["metadata", "resourceVersion"],
 ];
 
-/// What is being written, and through which door.
+/// The kind and subresource that a request writes to.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Door<'a> {
+pub(super) struct WriteTarget<'a> {
     pub(super) kind: Kind,
     pub(super) subresource: &'a str,
 }
 
-impl Door<'_> {
-    pub(super) fn shape(self) -> Shape<'static> {
-        Shape::of(self.kind)
+impl WriteTarget<'_> {
+    pub(super) fn shape(self) -> MergeSchema<'static> {
+        MergeSchema::for_kind(self.kind)
     }
 
-    /// The manager of this name that writes through this door.
+    /// The identity of the manager `name` for writes to this target.
     pub(super) fn manager(self, name: &str, operation: Operation) -> Manager {
         let name = if name.is_empty() { "unknown" } else { name };
         let api_version = if operation == Operation::Apply { String::new() } else { self.kind.api_version() };
         Manager { name: name.to_owned(), operation, api_version, subresource: self.subresource.to_owned() }
     }
 
-    /// Fields that do not change through this door, whatever is sent. Source: `GetResetFields` of the strategies.
-    pub(super) fn reset(self) -> FieldSet {
+    /// Fields that a write to this target cannot change. Source: `GetResetFields` of the strategies.
+    pub(super) fn reset_fields(self) -> FieldSet {
         let has_status = self.kind.info().subresources.contains(&"status");
         match (self.subresource, self.kind) {
-            ("", _) if has_status => FieldSet::of_names(&[&["status"]]),
+            ("", _) if has_status => FieldSet::from_paths(&[&["status"]]),
             ("status", Kind::Pod) => {
-                FieldSet::of_names(&[&["spec"], &["metadata", "deletionTimestamp"], &["metadata", "ownerReferences"]])
+                FieldSet::from_paths(&[&["spec"], &["metadata", "deletionTimestamp"], &["metadata", "ownerReferences"]])
             }
-            ("status", Kind::Deployment) => FieldSet::of_names(&[&["spec"], &["metadata", "labels"]]),
-            ("status", _) => FieldSet::of_names(&[&["spec"]]),
+            ("status", Kind::Deployment) => FieldSet::from_paths(&[&["spec"], &["metadata", "labels"]]),
+            ("status", _) => FieldSet::from_paths(&[&["spec"]]),
             _ => FieldSet::default(),
         }
     }
 }
 
-/// A set of fields without those that nobody manages.
-pub(super) fn managed(fields: &FieldSet) -> FieldSet {
-    fields.difference(&FieldSet::of_names(&UNMANAGED))
+pub(super) fn strip_unmanaged(fields: &FieldSet) -> FieldSet {
+    fields.difference(&FieldSet::from_paths(&UNMANAGED))
 }
 
-/// An object as Go holds it: with what it writes of fields that are not set, without what no client writes.
-pub(super) fn as_go(object: &Object, shape: Shape<'_>) -> Value {
+/// The object as Go serialises it, with zero values for unset fields, minus `managedFields` and the deletion metadata.
+pub(super) fn to_go_value(object: &Object, shape: MergeSchema<'_>) -> Value {
     let mut value = object.to_value();
     if let Some(meta) = value["metadata"].as_object_mut() {
         for field in ["managedFields", "deletionTimestamp", "deletionGracePeriodSeconds"] {
             meta.remove(field);
         }
     }
-    shape.fill(&mut value);
+    shape.fill_zero_values(&mut value);
     value
 }
 
-/// An object of which nothing is said, as Go holds it.
-pub(super) fn nothing(shape: Shape<'_>) -> Value {
+/// An empty object as Go serialises it.
+pub(super) fn zero_value(shape: MergeSchema<'_>) -> Value {
     let mut value = Value::Object(serde_json::Map::new());
-    shape.fill(&mut value);
+    shape.fill_zero_values(&mut value);
     value
 }
 
 impl Managers {
-    /// `name` has made `new` of `old`. Only what changed is its own, together with what it had.
-    ///
-    /// `time` is that of the write; `None` leaves the time of its last one.
-    pub(super) fn updated(mut self, old: &Value, new: &Value, name: &str, door: Door<'_>, time: Option<Time>) -> Self {
-        let compared = Comparison::between(old, new, door.shape()).outside(&door.reset());
-        // Nobody is in the way of an update.
-        let _no_conflicts = self.take_over(&compared, None, true, door.kind);
-        let fields = managed(&compared.modified.union(&compared.added));
+    /// Adds the fields that changed from `old` to `new` to those of the manager `name`. A `time` of `None` keeps the time of
+    /// its last write.
+    pub(super) fn after_update(
+        mut self,
+        old: &Value,
+        new: &Value,
+        name: &str,
+        target: WriteTarget<'_>,
+        time: Option<Time>,
+    ) -> Self {
+        let compared = Comparison::between(old, new, target.shape()).excluding(&target.reset_fields());
+        // Updates never conflict.
+        let _no_conflicts = self.take_over(&compared, None, true, target.kind);
+        let fields = strip_unmanaged(&compared.modified.union(&compared.added));
         if !fields.is_empty() {
-            let owned = self.0.entry(door.manager(name, Operation::Update)).or_default();
+            let owned = self.0.entry(target.manager(name, Operation::Update)).or_default();
             let time = time.or_else(|| owned.time.clone());
-            *owned = Owned { fields: owned.fields.union(&fields), api_version: door.kind.api_version(), time };
+            *owned = OwnedFields { fields: owned.fields.union(&fields), api_version: target.kind.api_version(), time };
         }
-        self.cap();
+        self.cap_updaters();
         self
     }
 
-    /// Takes what changed away from all but `applier`; tells what was in the way unless `force`.
+    /// Removes the changed fields from all managers except `applier`. Without `force`, returns the conflicts instead if there
+    /// are any.
     pub(super) fn take_over(
         &mut self,
         compared: &Comparison,

@@ -1,16 +1,16 @@
 //! Admission policies in CEL and their bindings. Source: `pkg/apis/admissionregistration/{v1/defaults.go,validation}`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::admissionregistration::{
     MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, ValidatingAdmissionPolicy,
     ValidatingAdmissionPolicyBinding,
 };
 use podlab_model::cel;
-use podlab_model::cel::outcome::{self, Declared};
+use podlab_model::cel::type_check::{self, Declarations};
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 fn default_match(resources: &mut MatchResources) {
     resources.match_policy.get_or_insert_with(|| "Equivalent".into());
@@ -22,31 +22,31 @@ fn default_match(resources: &mut MatchResources) {
     }
 }
 
-/// Refuses an expression that cannot be read.
-pub(super) fn check(source: &str, field: std::fmt::Arguments<'_>, errors: &mut Errors) {
-    if let Err(why) = cel::check(source) {
-        errors.invalid(field, source, why);
+/// Rejects a CEL expression that does not parse.
+pub(super) fn validate_expression(source: &str, field: std::fmt::Arguments<'_>, errors: &mut Errors) {
+    if let Err(error) = cel::check(source) {
+        errors.invalid(field, source, error);
     }
 }
 
-/// Refuses an expression that cannot be read, or gives something else than `wanted` where that is said. Returns what it gives.
-fn check_type(
+/// Rejects an expression that does not compile or whose type is not `expected` (if set). Returns its type.
+fn validate_expression_type(
     source: &str,
-    wanted: Option<&str>,
-    declared: &Declared<'_>,
+    expected: Option<&str>,
+    declared: &Declarations<'_>,
     field: std::fmt::Arguments<'_>,
     errors: &mut Errors,
 ) -> Option<String> {
-    match (outcome::of(source, declared), wanted) {
-        (Err(why), _) => {
-            errors.invalid(field, source, format_args!("compilation failed: {why}"));
+    match (type_check::infer_type(source, declared), expected) {
+        (Err(error), _) => {
+            errors.invalid(field, source, format_args!("compilation failed: {error}"));
             None
         }
-        (Ok(given), wanted) => {
-            if let Some(wanted) = wanted.filter(|wanted| *wanted != given) {
-                errors.invalid(field, source, format_args!("must evaluate to {wanted} but got {given}"));
+        (Ok(actual), expected) => {
+            if let Some(expected) = expected.filter(|expected| *expected != actual) {
+                errors.invalid(field, source, format_args!("must evaluate to {expected} but got {actual}"));
             }
-            Some(given)
+            Some(actual)
         }
     }
 }
@@ -69,7 +69,7 @@ impl Strategy for ValidatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        one_of(spec.failure_policy.as_deref(), &["Fail", "Ignore"], "spec.failurePolicy", errors);
+        validate_one_of(spec.failure_policy.as_deref(), &["Fail", "Ignore"], "spec.failurePolicy", errors);
         match &spec.match_constraints {
             None => errors.required("spec.matchConstraints", ""),
             Some(_) if !has_rules(spec.match_constraints.as_ref()) => {
@@ -77,19 +77,25 @@ impl Strategy for ValidatingAdmissionPolicy {
             }
             Some(_) => {}
         }
-        let mut declared = Declared { has_params: spec.param_kind.is_some(), ..Declared::default() };
+        let mut declared = Declarations { has_params: spec.param_kind.is_some(), ..Declarations::default() };
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
             let field = format!("spec.matchConditions[{index}]");
-            check_type(&one.expression, Some("bool"), &declared, format_args!("{field}.expression"), errors);
+            validate_expression_type(
+                &one.expression,
+                Some("bool"),
+                &declared,
+                format_args!("{field}.expression"),
+                errors,
+            );
             if one.name.is_empty() {
                 errors.required(format_args!("{field}.name"), "");
             }
         }
-        // A variable may look at those before it.
+        // A variable may refer to earlier ones.
         for (index, one) in spec.variables.iter().flatten().enumerate() {
             let field = format_args!("spec.variables[{index}].expression");
-            let given = check_type(&one.expression, None, &declared, field, errors);
-            declared.variables.insert(one.name.as_str(), given.unwrap_or_else(|| "dyn".into()));
+            let actual = validate_expression_type(&one.expression, None, &declared, field, errors);
+            declared.variables.insert(one.name.as_str(), actual.unwrap_or_else(|| "dyn".into()));
         }
         let validations = spec.validations.as_deref().unwrap_or_default();
         if validations.is_empty() && spec.audit_annotations.as_ref().is_none_or(Vec::is_empty) {
@@ -103,14 +109,26 @@ impl Strategy for ValidatingAdmissionPolicy {
                 errors.required(format_args!("{field}.expression"), "expression is not specified");
                 continue;
             }
-            check_type(&one.expression, Some("bool"), &declared, format_args!("{field}.expression"), errors);
+            validate_expression_type(
+                &one.expression,
+                Some("bool"),
+                &declared,
+                format_args!("{field}.expression"),
+                errors,
+            );
             if let Some(source) = &one.message_expression {
-                check_type(source, Some("string"), &declared, format_args!("{field}.messageExpression"), errors);
+                validate_expression_type(
+                    source,
+                    Some("string"),
+                    &declared,
+                    format_args!("{field}.messageExpression"),
+                    errors,
+                );
             }
         }
         for (index, one) in spec.audit_annotations.iter().flatten().enumerate() {
             let field = format_args!("spec.auditAnnotations[{index}].valueExpression");
-            check_type(&one.value_expression, None, &declared, field, errors);
+            validate_expression_type(&one.value_expression, None, &declared, field, errors);
         }
     }
 }
@@ -129,7 +147,7 @@ impl Strategy for MutatingAdmissionPolicy {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        one_of(spec.failure_policy.as_deref(), &["Fail", "Ignore"], "spec.failurePolicy", errors);
+        validate_one_of(spec.failure_policy.as_deref(), &["Fail", "Ignore"], "spec.failurePolicy", errors);
         if spec.match_constraints.is_none() {
             errors.required("spec.matchConstraints", "");
         }
@@ -137,10 +155,10 @@ impl Strategy for MutatingAdmissionPolicy {
             errors.required("spec.mutations", "mutations must contain at least one item");
         }
         let policies = &["Never", "IfNeeded"];
-        one_of(spec.reinvocation_policy.as_deref(), policies, "spec.reinvocationPolicy", errors);
+        validate_one_of(spec.reinvocation_policy.as_deref(), policies, "spec.reinvocationPolicy", errors);
         for (index, one) in spec.mutations.iter().flatten().enumerate() {
             let types = &["ApplyConfiguration", "JSONPatch"];
-            one_of(Some(&one.patch_type), types, format_args!("spec.mutations[{index}].patchType"), errors);
+            validate_one_of(Some(&one.patch_type), types, format_args!("spec.mutations[{index}].patchType"), errors);
             let (field, source) = match one.patch_type.as_str() {
                 "ApplyConfiguration" => {
                     ("applyConfiguration", one.apply_configuration.as_ref().map(|it| &it.expression))
@@ -148,20 +166,20 @@ impl Strategy for MutatingAdmissionPolicy {
                 "JSONPatch" => ("jsonPatch", one.json_patch.as_ref().map(|it| &it.expression)),
                 _ => continue,
             };
-            let place = format!("spec.mutations[{index}].{field}");
+            let path = format!("spec.mutations[{index}].{field}");
             match source {
-                None => errors.required(&place, &format!("must be specified when patchType is {}", one.patch_type)),
+                None => errors.required(&path, &format!("must be specified when patchType is {}", one.patch_type)),
                 Some(source) => match source.as_deref().map(str::trim).filter(|source| !source.is_empty()) {
-                    None => errors.required(format!("{place}.expression"), "expression is not specified"),
-                    Some(source) => check(source, format_args!("{place}.expression"), errors),
+                    None => errors.required(format!("{path}.expression"), "expression is not specified"),
+                    Some(source) => validate_expression(source, format_args!("{path}.expression"), errors),
                 },
             }
         }
         for (index, one) in spec.variables.iter().flatten().enumerate() {
-            check(&one.expression, format_args!("spec.variables[{index}].expression"), errors);
+            validate_expression(&one.expression, format_args!("spec.variables[{index}].expression"), errors);
         }
         for (index, one) in spec.match_conditions.iter().flatten().enumerate() {
-            check(&one.expression, format_args!("spec.matchConditions[{index}].expression"), errors);
+            validate_expression(&one.expression, format_args!("spec.matchConditions[{index}].expression"), errors);
         }
     }
 }
@@ -185,7 +203,12 @@ impl Strategy for ValidatingAdmissionPolicyBinding {
             errors.required("spec.validationActions", "at least one validation action is required");
         }
         for (index, action) in actions.iter().enumerate() {
-            one_of(Some(action), &["Audit", "Deny", "Warn"], format_args!("spec.validationActions[{index}]"), errors);
+            validate_one_of(
+                Some(action),
+                &["Audit", "Deny", "Warn"],
+                format_args!("spec.validationActions[{index}]"),
+                errors,
+            );
         }
         if ["Deny", "Warn"].iter().all(|action| actions.iter().any(|one| one == action)) {
             let detail = "must not contain both Deny and Warn (repeating the same validation failure information in the API \

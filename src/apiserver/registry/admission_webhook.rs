@@ -2,20 +2,19 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::admissionregistration::{
     MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration, WebhookClientConfig,
 };
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 /// Source: `SetDefaults_ValidatingWebhook`, in seconds.
-const TIMEOUT: i32 = 10;
-/// Where a webhook's Service listens.
-const PORT: i32 = 443;
+const DEFAULT_TIMEOUT_SECONDS: i32 = 10;
+const DEFAULT_SERVICE_PORT: i32 = 443;
 
-/// What both kinds of webhook have.
+/// Implements [`Strategy`] for a validating or mutating webhook configuration.
 macro_rules! webhooks {
     ($type:ty, |$webhook:ident| $more:block) => {
         impl Strategy for $type {
@@ -27,7 +26,7 @@ macro_rules! webhooks {
                     $webhook.match_policy.get_or_insert_with(|| "Equivalent".into());
                     $webhook.namespace_selector.get_or_insert_default();
                     $webhook.object_selector.get_or_insert_default();
-                    $webhook.timeout_seconds.get_or_insert(TIMEOUT);
+                    $webhook.timeout_seconds.get_or_insert(DEFAULT_TIMEOUT_SECONDS);
                     default_parts(&mut $webhook.client_config, $webhook.rules.as_deref_mut());
                     $more
                 }
@@ -45,15 +44,25 @@ macro_rules! webhooks {
                     validate_rules(webhook.rules.as_deref(), &field, errors);
                     let policies = ["Fail", "Ignore"];
                     let policy = webhook.failure_policy.as_deref();
-                    one_of(policy, &policies, format_args!("{field}.failurePolicy"), errors);
+                    validate_one_of(policy, &policies, format_args!("{field}.failurePolicy"), errors);
                     let policies = ["Equivalent", "Exact"];
-                    one_of(webhook.match_policy.as_deref(), &policies, format_args!("{field}.matchPolicy"), errors);
+                    validate_one_of(
+                        webhook.match_policy.as_deref(),
+                        &policies,
+                        format_args!("{field}.matchPolicy"),
+                        errors,
+                    );
                     if webhook.side_effects.is_empty() {
                         let detail = "must specify one of None, NoneOnDryRun";
                         errors.required(format_args!("{field}.sideEffects"), detail);
                     } else {
                         let effects = ["None", "NoneOnDryRun"];
-                        one_of(Some(&webhook.side_effects), &effects, format_args!("{field}.sideEffects"), errors);
+                        validate_one_of(
+                            Some(&webhook.side_effects),
+                            &effects,
+                            format_args!("{field}.sideEffects"),
+                            errors,
+                        );
                     }
                     if let Some(seconds) = webhook.timeout_seconds.filter(|seconds| !(1..=30).contains(seconds)) {
                         let detail = "the timeout value must be between 1 and 30 seconds";
@@ -65,7 +74,7 @@ macro_rules! webhooks {
                     }
                     for (index, one) in webhook.match_conditions.iter().flatten().enumerate() {
                         let at = format_args!("{field}.matchConditions[{index}].expression");
-                        super::admission_policy::check(&one.expression, at, errors);
+                        super::admission_policy::validate_expression(&one.expression, at, errors);
                     }
                     validate_versions(&webhook.admission_review_versions, &field, errors);
                 }
@@ -85,14 +94,14 @@ webhooks!(MutatingWebhookConfiguration, |webhook| {
 
 fn default_parts(client: &mut WebhookClientConfig, rules: Option<&mut [RuleWithOperations]>) {
     if let Some(service) = &mut client.service {
-        service.port.get_or_insert(PORT);
+        service.port.get_or_insert(DEFAULT_SERVICE_PORT);
     }
     for rule in rules.into_iter().flatten() {
         rule.scope.get_or_insert_with(|| "*".into());
     }
 }
 
-/// In which versions a webhook understands what it is asked. Source: `validateAdmissionReviewVersions`.
+/// Source: `validateAdmissionReviewVersions`.
 fn validate_versions(versions: &[String], field: &str, errors: &mut Errors) {
     let field = format!("{field}.admissionReviewVersions");
     if versions.is_empty() {
@@ -102,7 +111,7 @@ fn validate_versions(versions: &[String], field: &str, errors: &mut Errors) {
     }
 }
 
-/// What a webhook is asked about. Source: `validateRuleWithOperations`.
+/// Source: `validateRuleWithOperations`.
 fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mut Errors) {
     for (index, rule) in rules.unwrap_or_default().iter().enumerate() {
         let parts = [
@@ -111,12 +120,12 @@ fn validate_rules(rules: Option<&[RuleWithOperations]>, field: &str, errors: &mu
             ("apiVersions", "API versions", &rule.api_versions),
             ("resources", "", &rule.resources),
         ];
-        for (name, words, list) in parts {
+        for (name, description, list) in parts {
             let (field, list) = (format!("{field}.rules[{index}].{name}"), list.as_deref().unwrap_or_default());
             if list.is_empty() {
                 errors.required(field, "");
-            } else if !words.is_empty() && list.len() > 1 && list.iter().any(|one| one == "*") {
-                let detail = format!("if '*' is present, must not specify other {words}");
+            } else if !description.is_empty() && list.len() > 1 && list.iter().any(|one| one == "*") {
+                let detail = format!("if '*' is present, must not specify other {description}");
                 errors.invalid(field, json!(list), detail);
             }
         }

@@ -1,13 +1,13 @@
-//! CertificateSigningRequests: asked for by somebody, decided through a part of their own.
+//! CertificateSigningRequests and their `approval` subresource.
 //!
 //! Source: `pkg/registry/certificates/certificates/strategy.go`, `pkg/apis/certificates/validation`.
 //!
-//! Not modelled: of the request itself only its wrapping is looked at.
+//! Not modelled: parsing of the request; only its PEM markers are checked.
 
 use serde_json::json;
 
-use crate::field::Errors;
-use crate::registry::pod_spec::one_of;
+use crate::field_errors::Errors;
+use crate::registry::pod_spec::validate_one_of;
 use crate::request::User;
 use crate::status::Status;
 use podlab_engine::SimTime;
@@ -18,9 +18,9 @@ use podlab_model::{Kind, Meta, time};
 
 use super::{Strategy, metadata};
 
-/// The shortest life that may be asked for. Source: `validateCertificateSigningRequest`.
+/// Source: `validateCertificateSigningRequest`.
 const EXPIRATION_SECONDS_MIN: i32 = 600;
-/// What a certificate may be for. Source: `allValidUsages`.
+/// Source: `allValidUsages`.
 const USAGES: [&str; 23] = [
     "any",
     "cert sign",
@@ -46,8 +46,8 @@ const USAGES: [&str; 23] = [
     "signing",
     "timestamping",
 ];
-/// Conditions that stay once they are there.
-const LASTING: [&str; 3] = ["Approved", "Denied", "Failed"];
+/// Conditions that an update may not remove.
+const PERMANENT_CONDITIONS: [&str; 3] = ["Approved", "Denied", "Failed"];
 
 impl Strategy for CertificateSigningRequest {
     fn prepare_for_create(&mut self, _now: SimTime) {
@@ -65,14 +65,14 @@ impl Strategy for CertificateSigningRequest {
 
     fn validate(&self, errors: &mut Errors) {
         let spec = &self.spec;
-        if !is_wrapped(&spec.request.0, "CERTIFICATE REQUEST") {
+        if !has_pem_block(&spec.request.0, "CERTIFICATE REQUEST") {
             errors.invalid("spec.request", json!(spec.request), "PEM block type must be CERTIFICATE REQUEST");
         }
         if spec.usages.as_ref().is_none_or(Vec::is_empty) {
             errors.required("spec.usages", "usages must be provided");
         }
         for (index, usage) in spec.usages.iter().flatten().enumerate() {
-            one_of(Some(usage), &USAGES, format_args!("spec.usages[{index}]"), errors);
+            validate_one_of(Some(usage), &USAGES, format_args!("spec.usages[{index}]"), errors);
         }
         if spec.signer_name.is_empty() {
             errors.required("spec.signerName", "");
@@ -90,15 +90,14 @@ impl Strategy for CertificateSigningRequest {
     }
 }
 
-/// Whether there is a block of this type in PEM.
-fn is_wrapped(bytes: &[u8], type_: &str) -> bool {
+fn has_pem_block(bytes: &[u8], type_: &str) -> bool {
     let text = String::from_utf8_lossy(bytes);
     let inside = text.split_once(&format!("-----BEGIN {type_}-----")).map(|(_, rest)| rest);
     inside.is_some_and(|rest| rest.contains(&format!("-----END {type_}-----")))
 }
 
-/// Writes down who asks, whatever the object says.
-pub(crate) fn name_requester(request: &mut CertificateSigningRequest, user: &User) {
+/// Overwrites the user fields of the spec with the authenticated user.
+pub(crate) fn set_requester(request: &mut CertificateSigningRequest, user: &User) {
     let texts = |all: &[std::sync::Arc<str>]| all.iter().map(ToString::to_string).collect::<Vec<_>>();
     let spec = &mut request.spec;
     spec.username = Some(user.name.to_string());
@@ -108,21 +107,21 @@ pub(crate) fn name_requester(request: &mut CertificateSigningRequest, user: &Use
     spec.extra = Some(extra.collect()).filter(|extra: &std::collections::BTreeMap<_, _>| !extra.is_empty());
 }
 
-/// What a decision makes of a request: nothing but its conditions changes.
+/// Applies an update of the `approval` subresource, which changes only the conditions.
 ///
 /// # Errors
 /// 422 for a decision that contradicts itself or an earlier one.
-pub(crate) fn decided(
+pub(crate) fn update_approval(
     sent: &CertificateSigningRequest,
     old: &CertificateSigningRequest,
     now: SimTime,
 ) -> Result<CertificateSigningRequest, Box<Status>> {
-    let of = |request: &CertificateSigningRequest| {
+    let conditions_of = |request: &CertificateSigningRequest| {
         request.status.as_ref().and_then(|status| status.conditions.clone()).unwrap_or_default()
     };
-    let (mut conditions, before) = (of(sent), of(old));
+    let (mut conditions, before) = (conditions_of(sent), conditions_of(old));
     for condition in &mut conditions {
-        stamp(condition, &before, now);
+        populate_timestamps(condition, &before, now);
     }
     let mut errors = Errors::default();
     metadata::validate_update(&sent.metadata, &old.metadata, &mut errors);
@@ -136,7 +135,7 @@ pub(crate) fn decided(
 }
 
 /// Source: `populateConditionTimestamps`.
-fn stamp(
+fn populate_timestamps(
     condition: &mut CertificateSigningRequestCondition,
     before: &[CertificateSigningRequestCondition],
     now: SimTime,
@@ -165,11 +164,12 @@ fn validate_conditions(
         if new[..index].iter().any(|one| one.type_ == type_) {
             errors.duplicate(format_args!("{FIELD}[{index}].type"), type_);
         }
-        let states: &[&str] = if LASTING.contains(&type_) { &["True"] } else { &["False", "True", "Unknown"] };
+        let states: &[&str] =
+            if PERMANENT_CONDITIONS.contains(&type_) { &["True"] } else { &["False", "True", "Unknown"] };
         if condition.status.is_empty() {
             errors.required(format_args!("{FIELD}[{index}].status"), "");
         } else {
-            one_of(Some(&condition.status), states, format_args!("{FIELD}[{index}].status"), errors);
+            validate_one_of(Some(&condition.status), states, format_args!("{FIELD}[{index}].status"), errors);
         }
         if matches!(type_, "Approved" | "Denied") && decision.replace(type_).is_some_and(|other| other != type_) {
             errors.invalid(FIELD, type_, "Approved and Denied conditions are mutually exclusive");
@@ -178,7 +178,7 @@ fn validate_conditions(
     let has = |conditions: &[CertificateSigningRequestCondition], type_: &str| {
         conditions.iter().any(|condition| condition.type_ == type_)
     };
-    for type_ in LASTING.iter().filter(|type_| has(old, type_) && !has(new, type_)) {
+    for type_ in PERMANENT_CONDITIONS.iter().filter(|type_| has(old, type_) && !has(new, type_)) {
         errors.forbidden(FIELD, &format!("updates may not remove a condition of type \"{type_}\""));
     }
 }

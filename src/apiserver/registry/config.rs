@@ -1,18 +1,18 @@
 //! ConfigMaps and Secrets. Source: `pkg/registry/core/{configmap,secret}/strategy.go`, `validation.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::core::{ConfigMap, Secret};
-use podlab_model::{ByteString, Meta, json_fault, names};
+use podlab_model::{ByteString, Meta, json_error, names};
 
 use super::Strategy;
 
-/// All values together. Source: `core.MaxSecretSize`.
+/// Limit on the total size of the values, in bytes. Source: `core.MaxSecretSize`.
 const SIZE_MAX: usize = 1024 * 1024;
 const IMMUTABLE: &str = "field is immutable when `immutable` is set";
 
 impl Strategy for ConfigMap {
-    const COMPARES_FIRST: bool = true;
+    const VALIDATES_UPDATE_FIRST: bool = true;
 
     fn validate(&self, errors: &mut Errors) {
         let mut size = 0;
@@ -28,7 +28,7 @@ impl Strategy for ConfigMap {
             size += value.0.len();
         }
         if size > SIZE_MAX {
-            // The path of nothing, as Go writes it.
+            // Go prints the empty field path as `[]`.
             errors.too_long("[]", SIZE_MAX);
         }
     }
@@ -50,13 +50,13 @@ impl Strategy for ConfigMap {
 }
 
 impl Strategy for Secret {
-    const COMPARES_FIRST: bool = true;
+    const VALIDATES_UPDATE_FIRST: bool = true;
 
     fn set_defaults(&mut self) {
         if self.type_.as_ref().is_none_or(String::is_empty) {
             self.type_ = Some("Opaque".into());
         }
-        // What is written in clear goes in with the rest (`conversion.go`, `Convert_v1_Secret_To_core_Secret`).
+        // `stringData` is merged into `data` (`conversion.go`, `Convert_v1_Secret_To_core_Secret`).
         for (key, value) in self.string_data.take().into_iter().flatten() {
             let value = ByteString(value.into_bytes());
             self.data.get_or_insert_default().insert(key, value);
@@ -93,25 +93,25 @@ impl Strategy for Secret {
     }
 }
 
-/// Whether a Secret has what its type needs. Source: `ValidateSecret`.
-trait Typed {
+/// Checks that a Secret has the keys that its type requires. Source: `ValidateSecret`.
+trait ValidateSecretType {
     fn validate_type(&self, errors: &mut Errors);
 }
 
-impl Typed for Secret {
+impl ValidateSecretType for Secret {
     fn validate_type(&self, errors: &mut Errors) {
         let value = |key: &str| self.data.as_ref().and_then(|data| data.get(key));
-        let mut must = |keys: &[&str]| {
+        let mut require = |keys: &[&str]| {
             for key in keys.iter().filter(|key| value(key).is_none()) {
                 errors.required(format_args!("data[{key}]"), "");
             }
         };
         match self.type_.as_deref().unwrap_or_default() {
-            "kubernetes.io/tls" => must(&["tls.crt", "tls.key"]),
-            "kubernetes.io/ssh-auth" => must(&["ssh-privatekey"]),
+            "kubernetes.io/tls" => require(&["tls.crt", "tls.key"]),
+            "kubernetes.io/ssh-auth" => require(&["ssh-privatekey"]),
             // One of them is enough.
             "kubernetes.io/basic-auth" if value("username").or(value("password")).is_none() => {
-                must(&["username", "password"]);
+                require(&["username", "password"]);
             }
             "kubernetes.io/dockercfg" => must_be_json(value(".dockercfg"), ".dockercfg", errors),
             "kubernetes.io/dockerconfigjson" => must_be_json(value(".dockerconfigjson"), ".dockerconfigjson", errors),
@@ -131,6 +131,6 @@ fn must_be_json(value: Option<&ByteString>, key: &str, errors: &mut Errors) {
     let Some(value) = value else { return errors.required(field, "") };
     let text = String::from_utf8_lossy(&value.0);
     if let Err(error) = serde_json::from_str::<serde_json::Map<String, serde_json::Value>>(&text) {
-        errors.invalid(field, "<secret contents redacted>", json_fault::of(&text, &error).1);
+        errors.invalid(field, "<secret contents redacted>", json_error::describe(&text, &error).1);
     }
 }

@@ -2,14 +2,14 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::batch::{CronJob, CronJobStatus};
 use podlab_model::cron::Schedule;
 use podlab_model::{Meta, time};
 
-use super::deployment::not_negative;
-use super::pod_spec::one_of;
+use super::deployment::validate_non_negative;
+use super::pod_spec::validate_one_of;
 use super::{Strategy, job, pod_template};
 
 /// The names of Jobs add eleven characters. Source: `validateCronJobSpec`, `apimachineryvalidation.DNS1035LabelMaxLength - 11`.
@@ -25,7 +25,7 @@ impl Strategy for CronJob {
         spec.successful_jobs_history_limit.get_or_insert(3);
         spec.failed_jobs_history_limit.get_or_insert(1);
         if let Some(job) = &mut spec.job_template.spec {
-            pod_template::default(&mut job.template);
+            pod_template::set_defaults(&mut job.template);
         }
     }
 
@@ -46,15 +46,20 @@ impl Strategy for CronJob {
         if spec.schedule.is_empty() {
             errors.required("spec.schedule", "");
         } else {
-            schedule(&spec.schedule, errors);
+            validate_schedule(&spec.schedule, errors);
         }
         if let Some(seconds) = spec.starting_deadline_seconds.filter(|seconds| *seconds < 0) {
             errors.invalid("spec.startingDeadlineSeconds", seconds, "must be greater than or equal to 0");
         }
         if let Some(zone) = spec.time_zone.as_deref() {
-            time_zone(zone, errors);
+            validate_time_zone(zone, errors);
         }
-        one_of(spec.concurrency_policy.as_deref(), &["Allow", "Forbid", "Replace"], "spec.concurrencyPolicy", errors);
+        validate_one_of(
+            spec.concurrency_policy.as_deref(),
+            &["Allow", "Forbid", "Replace"],
+            "spec.concurrencyPolicy",
+            errors,
+        );
         let job = spec.job_template.spec.clone().unwrap_or_default();
         job::validate_spec(&job, "spec.jobTemplate.spec", errors);
         if let Some(selector) = &job.selector {
@@ -63,8 +68,8 @@ impl Strategy for CronJob {
         if job.manual_selector == Some(true) {
             errors.unsupported_value("spec.jobTemplate.spec.manualSelector", &json!(true), &["nil", "false"]);
         }
-        not_negative(spec.successful_jobs_history_limit, "spec.successfulJobsHistoryLimit", errors);
-        not_negative(spec.failed_jobs_history_limit, "spec.failedJobsHistoryLimit", errors);
+        validate_non_negative(spec.successful_jobs_history_limit, "spec.successfulJobsHistoryLimit", errors);
+        validate_non_negative(spec.failed_jobs_history_limit, "spec.failedJobsHistoryLimit", errors);
         let name = self.metadata.name();
         if name.len() > NAME_LENGTH_MAX {
             errors.invalid("metadata.name", name, format!("must be no more than {NAME_LENGTH_MAX} characters"));
@@ -73,7 +78,7 @@ impl Strategy for CronJob {
 }
 
 /// Source: `validateTimeZone`.
-fn time_zone(zone: &str, errors: &mut Errors) {
+fn validate_time_zone(zone: &str, errors: &mut Errors) {
     const FIELD: &str = "spec.timeZone";
     if zone.is_empty() {
         return errors.invalid(FIELD, zone, "timeZone must be nil or non-empty string");
@@ -87,7 +92,7 @@ fn time_zone(zone: &str, errors: &mut Errors) {
     }
 }
 
-fn schedule(text: &str, errors: &mut Errors) {
+fn validate_schedule(text: &str, errors: &mut Errors) {
     if text.contains("TZ") {
         let detail = "cannot use TZ or CRON_TZ in schedule, use timeZone field instead";
         errors.invalid("spec.schedule", text, detail);

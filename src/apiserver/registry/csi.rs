@@ -1,13 +1,14 @@
-//! What storage drivers tell of themselves, and attachments. Source: `pkg/apis/storage/{v1/defaults.go,validation}`.
+//! CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment and VolumeAttributesClass. Source:
+//! `pkg/apis/storage/{v1/defaults.go,validation}`.
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::storage::{CSIDriver, CSINode, CSIStorageCapacity, VolumeAttachment, VolumeAttributesClass};
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 impl Strategy for CSIDriver {
     has_generation!();
@@ -25,10 +26,10 @@ impl Strategy for CSIDriver {
 
     fn validate(&self, errors: &mut Errors) {
         let policies = ["ReadWriteOnceWithFSType", "File", "None"];
-        one_of(self.spec.fs_group_policy.as_deref(), &policies, "spec.fsGroupPolicy", errors);
+        validate_one_of(self.spec.fs_group_policy.as_deref(), &policies, "spec.fsGroupPolicy", errors);
         for (index, mode) in self.spec.volume_lifecycle_modes.iter().flatten().enumerate() {
             let field = format!("spec.volumeLifecycleModes[{index}]");
-            one_of(Some(mode), &["Persistent", "Ephemeral"], field, errors);
+            validate_one_of(Some(mode), &["Persistent", "Ephemeral"], field, errors);
         }
     }
 

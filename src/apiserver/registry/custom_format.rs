@@ -1,7 +1,7 @@
-//! The formats of texts that schemas of custom kinds ask for.
+//! Validation of the string `format`s of CRD schemas.
 //!
-//! Source: `kube-openapi/pkg/validation/strfmt/default.go`, `apiextensions-apiserver/pkg/apiserver/validation/formats.go`. Formats that
-//! are not listed here check nothing, as those that nobody knows.
+//! Source: `kube-openapi/pkg/validation/strfmt/default.go`, `apiextensions-apiserver/pkg/apiserver/validation/formats.go`. A
+//! format that is not listed here accepts any string.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -10,8 +10,7 @@ use base64::engine::general_purpose::STANDARD;
 
 use podlab_model::names;
 
-/// Whether a text has a format.
-pub(super) fn fits(text: &str, format: &str) -> bool {
+pub(super) fn matches_format(text: &str, format: &str) -> bool {
     match format {
         "date-time" | "datetime" => text.parse::<jiff::Timestamp>().is_ok(),
         "date" => text.parse::<jiff::civil::Date>().is_ok(),
@@ -19,7 +18,7 @@ pub(super) fn fits(text: &str, format: &str) -> bool {
         "hostname" => names::dns1123_subdomain(&text.to_ascii_lowercase()).is_empty(),
         "ipv4" => text.parse::<Ipv4Addr>().is_ok(),
         "ipv6" => text.parse::<Ipv6Addr>().is_ok(),
-        "cidr" => is_network(text),
+        "cidr" => is_cidr(text),
         "mac" => is_mac(text),
         "uuid" | "uuid3" | "uuid4" | "uuid5" => is_uuid(text, format),
         "uri" => text.starts_with('/') || text.split_once(':').is_some_and(|(scheme, _)| is_scheme(scheme)),
@@ -33,7 +32,7 @@ fn is_email(text: &str) -> bool {
     text.rsplit_once('@').is_some_and(|(name, domain)| is_clean(name) && is_clean(domain))
 }
 
-fn is_network(text: &str) -> bool {
+fn is_cidr(text: &str) -> bool {
     let Some((address, bits)) = text.split_once('/') else { return false };
     let (Ok(address), Ok(bits)) = (address.parse::<IpAddr>(), bits.parse::<u8>()) else { return false };
     bits <= if address.is_ipv4() { 32 } else { 128 }
@@ -41,7 +40,9 @@ fn is_network(text: &str) -> bool {
 
 fn is_mac(text: &str) -> bool {
     let is_byte = |part: &str| part.len() == 2 && part.bytes().all(|byte| byte.is_ascii_hexdigit());
-    [':', '-'].iter().any(|mark| matches!(text.split(*mark).count(), 6 | 8 | 20) && text.split(*mark).all(is_byte))
+    [':', '-']
+        .iter()
+        .any(|separator| matches!(text.split(*separator).count(), 6 | 8 | 20) && text.split(*separator).all(is_byte))
 }
 
 fn is_uuid(text: &str, format: &str) -> bool {
@@ -62,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_have_formats_or_not() {
+    fn formats_accept_valid_and_reject_invalid_strings() {
         for (format, good, bad) in [
             ("date", "2026-02-28", "2026-02-30"),
             ("email", "ann@example.com", "ann"),
@@ -75,9 +76,9 @@ mod tests {
             ("byte", "YWJj", "a"),
             ("hostname", "a.example.com", "a_b"),
         ] {
-            assert!(fits(good, format), "{good} is a {format}");
-            assert!(!fits(bad, format), "{bad} is no {format}");
+            assert!(matches_format(good, format), "{good} is a {format}");
+            assert!(!matches_format(bad, format), "{bad} is no {format}");
         }
-        assert!(fits("anything", "unheard-of"));
+        assert!(matches_format("anything", "unheard-of"));
     }
 }

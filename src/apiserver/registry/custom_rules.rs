@@ -1,40 +1,40 @@
 //! The rules of a schema in CEL: `x-kubernetes-validations`.
 //!
-//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs, and the compilation of rules when a
-//! definition is stored; a rule that cannot be read refuses every object, with the reason. A rule with `optionalOldSelf` waits for
-//! the first update.
+//! Source: `apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go`. Not modelled: costs, and compiling the rules when
+//! the CRD is stored; a rule that does not parse rejects every object. A rule with `optionalOldSelf` is evaluated only on
+//! updates.
 
 use serde_json::Value;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::apiextensions::{JSONSchemaProps, JSONSchemaPropsOrBool, ValidationRule};
-use podlab_model::cel::{self, Fault, Scope};
-use podlab_model::custom_schema::{below, field, items};
+use podlab_model::cel::{self, EvalError, Scope};
+use podlab_model::custom_schema::{child_path, field, items};
 
 /// Whether a schema has rules, at any depth.
-pub(super) fn has_some(schema: &JSONSchemaProps) -> bool {
+pub(super) fn has_rules(schema: &JSONSchemaProps) -> bool {
     let own = schema.x_kubernetes_validations.as_ref().is_some_and(|rules| !rules.is_empty());
-    own || schema.properties.iter().flatten().any(|(_, inner)| has_some(inner))
-        || items(schema).is_some_and(has_some)
-        || matches!(&schema.additional_properties, Some(JSONSchemaPropsOrBool::Schema(inner)) if has_some(inner))
+    own || schema.properties.iter().flatten().any(|(_, inner)| has_rules(inner))
+        || items(schema).is_some_and(has_rules)
+        || matches!(&schema.additional_properties, Some(JSONSchemaPropsOrBool::Schema(inner)) if has_rules(inner))
 }
 
-/// Computes the rules of `schema` about `value` that need no older state, at every depth.
+/// Evaluates the rules that do not use `oldSelf`, recursively.
 pub(super) fn check(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, errors: &mut Errors) {
     walk(value, old, schema, "", errors);
 }
 
-/// Computes the rules that compare with `old`.
+/// Evaluates the transition rules, which use `oldSelf`.
 pub(super) fn check_transition(value: &Value, old: &Value, schema: &JSONSchemaProps, errors: &mut Errors) {
     walk(value, Some(old), schema, "", errors);
 }
 
 fn walk(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, path: &str, errors: &mut Errors) {
     for rule in schema.x_kubernetes_validations.iter().flatten() {
-        // Rules about a transition wait for one; the others have been looked at by then.
-        let compares = rule.rule.contains("oldSelf");
-        if compares == old.is_some() {
-            apply(rule, value, old, schema, path, errors);
+        // Transition rules run only with an old value; the other rules have run in an earlier pass.
+        let is_transition_rule = rule.rule.contains("oldSelf");
+        if is_transition_rule == old.is_some() {
+            evaluate_rule(rule, value, old, schema, path, errors);
         }
     }
     match value {
@@ -42,9 +42,9 @@ fn walk(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, path: &str
             for (name, value) in fields {
                 let Some(schema) = field(schema, name) else { continue };
                 let before = old.map(|old| old.get(name));
-                // What is new has nothing to be compared with.
+                // Transition rules do not apply to newly added fields.
                 if before != Some(None) {
-                    walk(value, before.flatten(), schema, &below(path, name), errors);
+                    walk(value, before.flatten(), schema, &child_path(path, name), errors);
                 }
             }
         }
@@ -58,7 +58,7 @@ fn walk(value: &Value, old: Option<&Value>, schema: &JSONSchemaProps, path: &str
     }
 }
 
-fn apply(
+fn evaluate_rule(
     rule: &ValidationRule,
     value: &Value,
     old: Option<&Value>,
@@ -66,39 +66,39 @@ fn apply(
     path: &str,
     errors: &mut Errors,
 ) {
-    let mut scope = Scope::default().with_declared("self", value, schema);
+    let mut scope = Scope::default().with_schema("self", value, schema);
     if let Some(old) = old {
         let is_optional = rule.optional_old_self == Some(true);
         scope = if is_optional {
             scope.with_optional("oldSelf", old, schema)
         } else {
-            scope.with_declared("oldSelf", old, schema)
+            scope.with_schema("oldSelf", old, schema)
         };
     }
     let type_ = schema.type_.as_deref().unwrap_or("object");
-    match cel::decide(&rule.rule, &scope) {
+    match cel::evaluate_bool(&rule.rule, &scope) {
         Ok(true) => return,
         Ok(false) => {}
-        Err(fault) => return errors.invalid(path.to_owned(), type_, refusal(&fault, rule)),
+        Err(error) => return errors.invalid(path.to_owned(), type_, evaluation_error_message(&error, rule)),
     }
-    let said = message(rule, &scope);
+    let detail = failure_message(rule, &scope);
     let at = match rule.field_path.as_deref() {
-        Some(inner) => below(path, inner.trim_start_matches('.')),
+        Some(inner) => child_path(path, inner.trim_start_matches('.')),
         None if path.is_empty() => "<nil>".to_owned(),
         None => path.to_owned(),
     };
     match rule.reason.as_deref() {
-        Some("FieldValueForbidden") => errors.forbidden(at, &said),
-        Some("FieldValueRequired") => errors.required(at, &said),
+        Some("FieldValueForbidden") => errors.forbidden(at, &detail),
+        Some("FieldValueRequired") => errors.required(at, &detail),
         Some("FieldValueDuplicate") => errors.duplicate(at, value.clone()),
-        _ if value.is_object() || value.is_array() => errors.invalid_as_such(at, &said),
-        _ => errors.invalid(at, value.clone(), said),
+        _ if value.is_object() || value.is_array() => errors.invalid_without_value(at, &detail),
+        _ => errors.invalid(at, value.clone(), detail),
     }
 }
 
-/// What is said when a rule does not hold: what its expression gives, else its message, else the rule itself.
-fn message(rule: &ValidationRule, scope: &Scope) -> String {
-    let computed = rule.message_expression.as_deref().and_then(|source| cel::compute(source, scope).ok());
+/// The result of `messageExpression`, else `message`, else the rule itself.
+fn failure_message(rule: &ValidationRule, scope: &Scope) -> String {
+    let computed = rule.message_expression.as_deref().and_then(|source| cel::evaluate(source, scope).ok());
     let text = computed.as_ref().and_then(Value::as_str).map(str::trim).unwrap_or_default();
     if !text.is_empty() && !text.contains('\n') {
         return text.to_owned();
@@ -109,15 +109,14 @@ fn message(rule: &ValidationRule, scope: &Scope) -> String {
     }
 }
 
-/// What is said when a rule gives no answer.
-fn refusal(fault: &Fault, rule: &ValidationRule) -> String {
-    let named = rule.message.as_deref().filter(|message| !message.is_empty()).unwrap_or(&rule.rule).trim();
-    match fault {
-        Fault::Read(why) => format!("rule compile error: {why}"),
-        Fault::Computed(why) if why.starts_with("no such overload") => {
-            let did = "call arguments did not match a supported operator, function or macro signature";
-            format!("'{why}': {did} for rule: {named}")
+fn evaluation_error_message(error: &EvalError, rule: &ValidationRule) -> String {
+    let rule_name = rule.message.as_deref().filter(|message| !message.is_empty()).unwrap_or(&rule.rule).trim();
+    match error {
+        EvalError::Compile(reason) => format!("rule compile error: {reason}"),
+        EvalError::Runtime(reason) if reason.starts_with("no such overload") => {
+            let detail = "call arguments did not match a supported operator, function or macro signature";
+            format!("'{reason}': {detail} for rule: {rule_name}")
         }
-        Fault::Computed(why) => format!("{why} evaluating rule: {named}"),
+        EvalError::Runtime(reason) => format!("{reason} evaluating rule: {rule_name}"),
     }
 }

@@ -2,20 +2,22 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::apps::{DaemonSet, DaemonSetStatus, RollingUpdateDaemonSet};
 use podlab_model::metav1::IntOrString;
 
-use super::deployment::{amount, not_more_than_all, not_negative, share};
+use super::deployment::{
+    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent, validate_non_negative,
+};
 use super::{Strategy, internal_form, pod_template};
 
-/// Where `apps/v1` keeps a number that older versions had in the spec.
+/// The annotation in which `apps/v1` stores the `spec.templateGeneration` of older versions.
 const TEMPLATE_GENERATION: &str = "deprecated.daemonset.template.generation";
 
 impl Strategy for DaemonSet {
-    const COMPARES_FIRST: bool = true;
+    const VALIDATES_UPDATE_FIRST: bool = true;
 
     has_generation!();
 
@@ -28,7 +30,7 @@ impl Strategy for DaemonSet {
             rolling.max_surge.get_or_insert(IntOrString::Int(0));
         }
         spec.revision_history_limit.get_or_insert(10);
-        pod_template::default(&mut spec.template);
+        pod_template::set_defaults(&mut spec.template);
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
@@ -52,7 +54,7 @@ impl Strategy for DaemonSet {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         pod_template::validate("daemonset", &spec.selector, Some(&spec.template), errors);
-        not_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
         if let Some(strategy) = &spec.update_strategy {
             let kind = strategy.type_.as_deref().unwrap_or_default();
             let rolling = strategy.rolling_update.as_ref();
@@ -63,12 +65,12 @@ impl Strategy for DaemonSet {
                     validate_rolling(rolling, errors);
                 }
                 _ => {
-                    let shown = internal_form::text("DaemonSetUpdateStrategy", strategy);
-                    errors.unsupported_text("spec.updateStrategy", &shown, &["RollingUpdate", "OnDelete"]);
+                    let rendered = internal_form::to_json("DaemonSetUpdateStrategy", strategy);
+                    errors.unsupported_preformatted("spec.updateStrategy", &rendered, &["RollingUpdate", "OnDelete"]);
                 }
             }
         }
-        not_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
+        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
@@ -86,13 +88,13 @@ fn validate_rolling(rolling: &RollingUpdateDaemonSet, errors: &mut Errors) {
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
     let (unavailable_field, surge_field) =
         ("spec.updateStrategy.rollingUpdate.maxUnavailable", "spec.updateStrategy.rollingUpdate.maxSurge");
-    share(unavailable, unavailable_field, errors);
-    share(surge, surge_field, errors);
-    match (amount(unavailable).unwrap_or(0), amount(surge).unwrap_or(0)) {
+    validate_int_or_percent(unavailable, unavailable_field, errors);
+    validate_int_or_percent(surge, surge_field, errors);
+    match (int_or_percent_value(unavailable).unwrap_or(0), int_or_percent_value(surge).unwrap_or(0)) {
         (0, 0) => errors.required(unavailable_field, "cannot be 0 when maxSurge is 0"),
         (0, _) | (_, 0) => {}
         _ => errors.invalid(surge_field, json!(surge), "may not be set when maxUnavailable is non-zero"),
     }
-    not_more_than_all(unavailable, unavailable_field, errors);
-    not_more_than_all(surge, surge_field, errors);
+    validate_at_most_100_percent(unavailable, unavailable_field, errors);
+    validate_at_most_100_percent(surge, surge_field, errors);
 }

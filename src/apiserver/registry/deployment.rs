@@ -1,6 +1,6 @@
 //! Deployments. Source: `pkg/registry/apps/deployment/strategy.go`, `pkg/apis/apps/v1/defaults.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apps::{Deployment, DeploymentStatus, DeploymentStrategy, RollingUpdateDeployment};
 use podlab_model::metav1::IntOrString;
@@ -22,7 +22,7 @@ impl Strategy for Deployment {
             rolling.max_unavailable.get_or_insert_with(|| IntOrString::String("25%".into()));
             rolling.max_surge.get_or_insert_with(|| IntOrString::String("25%".into()));
         }
-        pod_template::default(&mut spec.template);
+        pod_template::set_defaults(&mut spec.template);
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
@@ -39,14 +39,14 @@ impl Strategy for Deployment {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        not_negative(spec.replicas, "spec.replicas", errors);
+        validate_non_negative(spec.replicas, "spec.replicas", errors);
         pod_template::validate("deployment", &spec.selector, Some(&spec.template), errors);
         if let Some(strategy) = &spec.strategy {
             validate_strategy(strategy, errors);
         }
-        not_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
-        not_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        not_negative(spec.progress_deadline_seconds, "spec.progressDeadlineSeconds", errors);
+        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
+        validate_non_negative(spec.progress_deadline_seconds, "spec.progressDeadlineSeconds", errors);
         if let Some(deadline) = spec.progress_deadline_seconds
             && deadline <= spec.min_ready_seconds.unwrap_or(0)
         {
@@ -65,8 +65,7 @@ impl Strategy for Deployment {
     }
 }
 
-/// Says so when a number is below zero.
-pub(super) fn not_negative(number: Option<i32>, field: &str, errors: &mut Errors) {
+pub(super) fn validate_non_negative(number: Option<i32>, field: &str, errors: &mut Errors) {
     if let Some(number) = number.filter(|number| *number < 0) {
         errors.invalid(field, number, "must be greater than or equal to 0");
     }
@@ -93,23 +92,22 @@ fn validate_rolling(rolling: &RollingUpdateDeployment, errors: &mut Errors) {
     let unavailable = rolling.max_unavailable.as_ref().unwrap_or(&zero);
     let surge = rolling.max_surge.as_ref().unwrap_or(&zero);
     let field = "spec.strategy.rollingUpdate.maxUnavailable";
-    share(unavailable, field, errors);
-    share(surge, "spec.strategy.rollingUpdate.maxSurge", errors);
-    if amount(unavailable) == Some(0) && amount(surge) == Some(0) {
-        errors.invalid(field, wire(unavailable), "may not be 0 when `maxSurge` is 0");
+    validate_int_or_percent(unavailable, field, errors);
+    validate_int_or_percent(surge, "spec.strategy.rollingUpdate.maxSurge", errors);
+    if int_or_percent_value(unavailable) == Some(0) && int_or_percent_value(surge) == Some(0) {
+        errors.invalid(field, to_json(unavailable), "may not be 0 when `maxSurge` is 0");
     }
-    not_more_than_all(unavailable, field, errors);
+    validate_at_most_100_percent(unavailable, field, errors);
 }
 
-/// Says so when a percentage is of more Pods than there are.
-pub(super) fn not_more_than_all(value: &IntOrString, field: &str, errors: &mut Errors) {
-    if matches!(value, IntOrString::String(_)) && amount(value).is_some_and(|percent| percent > 100) {
-        errors.invalid(field, wire(value), "must not be greater than 100%");
+pub(super) fn validate_at_most_100_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
+    if matches!(value, IntOrString::String(_)) && int_or_percent_value(value).is_some_and(|percent| percent > 100) {
+        errors.invalid(field, to_json(value), "must not be greater than 100%");
     }
 }
 
-/// Says so when a number or a percentage of Pods is none.
-pub(super) fn share(value: &IntOrString, field: &str, errors: &mut Errors) {
+/// Rejects a negative number or a malformed percentage.
+pub(super) fn validate_int_or_percent(value: &IntOrString, field: &str, errors: &mut Errors) {
     match value {
         IntOrString::String(text) if !names::percent(text).is_empty() => {
             for message in names::percent(text) {
@@ -123,14 +121,13 @@ pub(super) fn share(value: &IntOrString, field: &str, errors: &mut Errors) {
     }
 }
 
-/// The number of Pods, or of hundredths of them.
-pub(super) fn amount(value: &IntOrString) -> Option<i32> {
+pub(super) fn int_or_percent_value(value: &IntOrString) -> Option<i32> {
     match value {
         IntOrString::Int(number) => Some(*number),
         IntOrString::String(text) => text.strip_suffix('%')?.parse().ok(),
     }
 }
 
-fn wire(value: &IntOrString) -> serde_json::Value {
+fn to_json(value: &IntOrString) -> serde_json::Value {
     serde_json::to_value(value).unwrap_or_default()
 }

@@ -1,6 +1,6 @@
-//! Devices and claims on them: stored with a generation, and a status that only its subresource writes.
+//! Dynamic resource allocation: DeviceClass, ResourceClaim, ResourceClaimTemplate and ResourceSlice.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::resource::{DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice};
 

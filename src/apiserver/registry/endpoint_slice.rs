@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::net::IpAddr;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::discovery::{Endpoint, EndpointPort, EndpointSlice};
 use podlab_model::names;
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 /// Endpoints in one slice. Source: `validation.maxEndpoints`.
 const ENDPOINTS_MAX: i64 = 1000;
@@ -32,7 +32,7 @@ impl Strategy for EndpointSlice {
         if self.address_type.is_empty() {
             errors.required("addressType", "");
         } else {
-            one_of(Some(&self.address_type), &["FQDN", "IPv4", "IPv6"], "addressType", errors);
+            validate_one_of(Some(&self.address_type), &["FQDN", "IPv4", "IPv6"], "addressType", errors);
         }
         validate_ports(self.ports.as_deref().unwrap_or_default(), Path::new("ports"), errors);
         let endpoints = self.endpoints.as_deref().unwrap_or_default();
@@ -41,7 +41,7 @@ impl Strategy for EndpointSlice {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         if self.address_type != old.address_type {
-            // What the other type would make of the addresses is not told.
+            // Drops the errors from validating the addresses against the new type.
             *errors = Errors::default();
             errors.invalid("addressType", self.address_type.as_str(), "field is immutable");
         }
@@ -65,7 +65,7 @@ fn validate_ports(ports: &[EndpointPort], list: Path<'_>, errors: &mut Errors) {
         if !seen.insert(name) {
             errors.duplicate(field.child("name"), name);
         }
-        one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], field.child("protocol"), errors);
+        validate_one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], field.child("protocol"), errors);
         if let Some(protocol) = &port.app_protocol {
             errors.all_invalid(field.child("appProtocol"), protocol, names::label_key(protocol));
         }
@@ -92,7 +92,7 @@ fn validate_endpoints(endpoints: &[Endpoint], family: &str, list: Path<'_>, erro
     }
 }
 
-/// What is wrong with an address of a family; of a family that nobody knows, nothing is said. A wrong family is told of the list.
+/// Only IPv4 and IPv6 addresses are validated. A family mismatch is reported at the path of the list.
 fn validate_address(address: &str, family: &str, list: Path<'_>, index: usize, errors: &mut Errors) {
     if !matches!(family, "IPv4" | "IPv6") {
         return;

@@ -2,12 +2,12 @@
 
 use std::net::IpAddr;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::core::{EndpointAddress, Endpoints};
 use podlab_model::names;
 
 use super::Strategy;
-use super::pod_spec::{one_of, port_number};
+use super::pod_spec::{validate_one_of, validate_port_number};
 
 impl Strategy for Endpoints {
     fn set_defaults(&mut self) {
@@ -27,8 +27,8 @@ impl Strategy for Endpoints {
             if ready.is_empty() && unready.is_empty() {
                 errors.required(&field, "must specify `addresses` or `notReadyAddresses`");
             }
-            addresses(ready, &format!("{field}.addresses"), errors);
-            addresses(unready, &format!("{field}.notReadyAddresses"), errors);
+            validate_addresses(ready, &format!("{field}.addresses"), errors);
+            validate_addresses(unready, &format!("{field}.notReadyAddresses"), errors);
             let ports = subset.ports.as_deref().unwrap_or_default();
             for (index, port) in ports.iter().enumerate() {
                 let field = format!("{field}.ports[{index}]");
@@ -37,19 +37,19 @@ impl Strategy for Endpoints {
                     "" => {}
                     name => errors.all_invalid(format_args!("{field}.name"), name, names::dns1123_label(name)),
                 }
-                port_number(port.port, format_args!("{field}.port"), errors);
+                validate_port_number(port.port, format_args!("{field}.port"), errors);
                 let protocols = ["SCTP", "TCP", "UDP"];
-                one_of(port.protocol.as_deref(), &protocols, format_args!("{field}.protocol"), errors);
+                validate_one_of(port.protocol.as_deref(), &protocols, format_args!("{field}.protocol"), errors);
             }
         }
     }
 }
 
-fn addresses(addresses: &[EndpointAddress], field: &str, errors: &mut Errors) {
+fn validate_addresses(addresses: &[EndpointAddress], field: &str, errors: &mut Errors) {
     for (index, address) in addresses.iter().enumerate() {
         let field = format!("{field}[{index}].ip");
         errors.all_invalid(&field, &address.ip, names::endpoint_ip(&address.ip));
-        // Said twice, once by each of the two rules about addresses.
+        // Upstream has two address rules, and both report an unparsable IP.
         if address.ip.parse::<IpAddr>().is_err() {
             errors.invalid(field, address.ip.as_str(), "must be a valid IP address");
         }

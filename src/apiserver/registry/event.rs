@@ -1,12 +1,12 @@
 //! Events. Source: `pkg/registry/core/event/strategy.go`, `pkg/apis/core/validation/events.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::Meta;
 use podlab_model::core::Event;
 
 use super::Strategy;
 
-/// Longest note. Source: `NoteLengthLimit`.
+/// In bytes. Source: `NoteLengthLimit`.
 const MESSAGE_MAX: usize = 1024;
 
 impl Strategy for Event {

@@ -1,20 +1,20 @@
 //! Priority and fairness. Source: `pkg/apis/flowcontrol/{v1/defaults.go,validation}`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::flowcontrol::{FlowSchema, PriorityLevelConfiguration};
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 /// Source: `FlowSchemaDefaultMatchingPrecedence`, and `FlowSchemaMaxMatchingPrecedence`.
-const PRECEDENCE: i32 = 1000;
+const DEFAULT_PRECEDENCE: i32 = 1000;
 const PRECEDENCE_MAX: i32 = 10_000;
 /// Source: `PriorityLevelConcurrencyDefaultNominalConcurrencyShares` and the defaults of queues.
-const SHARES: i32 = 30;
-const QUEUES: i32 = 64;
-const HAND_SIZE: i32 = 8;
-const QUEUE_LENGTH: i32 = 50;
+const DEFAULT_SHARES: i32 = 30;
+const DEFAULT_QUEUES: i32 = 64;
+const DEFAULT_HAND_SIZE: i32 = 8;
+const DEFAULT_QUEUE_LENGTH: i32 = 50;
 
 impl Strategy for FlowSchema {
     has_generation!();
@@ -22,13 +22,13 @@ impl Strategy for FlowSchema {
 
     fn set_defaults(&mut self) {
         if let Some(spec) = &mut self.spec {
-            spec.matching_precedence.get_or_insert(PRECEDENCE);
+            spec.matching_precedence.get_or_insert(DEFAULT_PRECEDENCE);
         }
     }
 
     fn validate(&self, errors: &mut Errors) {
         let spec = self.spec.clone().unwrap_or_default();
-        let precedence = spec.matching_precedence.unwrap_or(PRECEDENCE);
+        let precedence = spec.matching_precedence.unwrap_or(DEFAULT_PRECEDENCE);
         if precedence <= 0 {
             errors.invalid("spec.matchingPrecedence", precedence, "must be a positive value");
         } else if precedence > PRECEDENCE_MAX {
@@ -52,12 +52,12 @@ impl Strategy for PriorityLevelConfiguration {
             exempt.lendable_percent.get_or_insert(0);
         }
         let Some(limited) = &mut spec.limited else { return };
-        limited.nominal_concurrency_shares.get_or_insert(SHARES);
+        limited.nominal_concurrency_shares.get_or_insert(DEFAULT_SHARES);
         limited.lendable_percent.get_or_insert(0);
         if let Some(queuing) = limited.limit_response.as_mut().and_then(|response| response.queuing.as_mut()) {
-            queuing.queues.get_or_insert(QUEUES);
-            queuing.hand_size.get_or_insert(HAND_SIZE);
-            queuing.queue_length_limit.get_or_insert(QUEUE_LENGTH);
+            queuing.queues.get_or_insert(DEFAULT_QUEUES);
+            queuing.hand_size.get_or_insert(DEFAULT_HAND_SIZE);
+            queuing.queue_length_limit.get_or_insert(DEFAULT_QUEUE_LENGTH);
         }
     }
 
@@ -70,7 +70,7 @@ impl Strategy for PriorityLevelConfiguration {
             "Exempt" if spec.limited.is_some() => {
                 errors.forbidden("spec.limited", "must be nil if the type is not Limited");
             }
-            kind => one_of(Some(kind), &["Exempt", "Limited"], "spec.type", errors),
+            kind => validate_one_of(Some(kind), &["Exempt", "Limited"], "spec.type", errors),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! HorizontalPodAutoscalers. Source: `pkg/apis/autoscaling/v2/defaults.go`, `pkg/apis/autoscaling/validation`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::autoscaling::{
@@ -10,10 +10,10 @@ use podlab_model::autoscaling::{
 use podlab_model::{Quantity, names};
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 /// Source: `autoscaling.DefaultCPUUtilization`.
-const CPU_PERCENT: i32 = 80;
+const DEFAULT_CPU_PERCENT: i32 = 80;
 /// Source: `MaxStabilizationWindowSeconds`, `MaxPeriodSeconds`.
 const WINDOW_MAX: i32 = 3600;
 const PERIOD_MAX: i32 = 1800;
@@ -26,7 +26,7 @@ impl Strategy for HorizontalPodAutoscaler {
         if spec.metrics.as_ref().is_none_or(Vec::is_empty) {
             let target = MetricTarget {
                 type_: "Utilization".into(),
-                average_utilization: Some(CPU_PERCENT),
+                average_utilization: Some(DEFAULT_CPU_PERCENT),
                 ..MetricTarget::default()
             };
             spec.metrics = Some(vec![MetricSpec {
@@ -36,7 +36,7 @@ impl Strategy for HorizontalPodAutoscaler {
             }]);
         }
         let Some(behavior) = &mut spec.behavior else { return };
-        // A behavior that says something of one direction gets the default rules of the other.
+        // Once `behavior` is set, both directions get default rules.
         let up = behavior.scale_up.get_or_insert_default();
         up.stabilization_window_seconds.get_or_insert(0);
         default_rules(up, &[("Pods", 4, 15), ("Percent", 100, 15)]);
@@ -70,7 +70,7 @@ impl Strategy for HorizontalPodAutoscaler {
         }
         let target = &spec.scale_target_ref;
         validate_reference(target, Path::new("spec.scaleTargetRef"), errors);
-        // Of the core group only these can be scaled.
+        // ReplicationController is the only scalable kind of the core group.
         let version = target.api_version.as_deref().unwrap_or_default();
         if !version.contains('/') && target.kind != "ReplicationController" {
             errors.invalid("spec.scaleTargetRef.apiVersion", version, "apiVersion must specify API group");
@@ -79,8 +79,8 @@ impl Strategy for HorizontalPodAutoscaler {
         for (index, metric) in spec.metrics.iter().flatten().enumerate() {
             validate_metric(metric, metrics.index(index), errors);
         }
-        let is_asked = |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
-        if min == 0 && !spec.metrics.iter().flatten().any(is_asked) {
+        let allows_zero = |metric: &MetricSpec| matches!(metric.type_.as_str(), "Object" | "External");
+        if min == 0 && !spec.metrics.iter().flatten().any(allows_zero) {
             let detail = "must specify at least one Object or External metric to support scaling to zero replicas";
             errors.forbidden(metrics, detail);
         }
@@ -103,14 +103,14 @@ fn validate_rules(rules: &HPAScalingRules, field: Path<'_>, errors: &mut Errors)
         }
         _ => {}
     }
-    one_of(rules.select_policy.as_deref(), &["Disabled", "Max", "Min"], field.child("selectPolicy"), errors);
+    validate_one_of(rules.select_policy.as_deref(), &["Disabled", "Max", "Min"], field.child("selectPolicy"), errors);
     let list = field.child("policies");
     if rules.policies.as_ref().is_none_or(Vec::is_empty) {
         errors.required(list, "must specify at least one Policy");
     }
     for (index, policy) in rules.policies.iter().flatten().enumerate() {
         let field = list.index(index);
-        one_of(Some(&policy.type_), &["Percent", "Pods"], field.child("type"), errors);
+        validate_one_of(Some(&policy.type_), &["Percent", "Pods"], field.child("type"), errors);
         for (name, number) in [("value", policy.value), ("periodSeconds", policy.period_seconds)] {
             if number <= 0 {
                 errors.invalid(field.child(name), number, "must be greater than zero");
@@ -162,13 +162,13 @@ fn validate_metric(metric: &MetricSpec, field: Path<'_>, errors: &mut Errors) {
     if let Some(first) = given.first() {
         validate_source(metric, first, field.child(first), errors);
     }
-    one_of(Some(&metric.type_), &METRIC_TYPES, field.child("type"), errors);
-    let wanted = lower_camel(&metric.type_);
-    if METRIC_TYPES.contains(&metric.type_.as_str()) && !given.contains(&wanted.as_str()) {
-        errors.required(field.child(&wanted), "must populate information for the given metric source");
+    validate_one_of(Some(&metric.type_), &METRIC_TYPES, field.child("type"), errors);
+    let expected = lower_camel(&metric.type_);
+    if METRIC_TYPES.contains(&metric.type_.as_str()) && !given.contains(&expected.as_str()) {
+        errors.required(field.child(&expected), "must populate information for the given metric source");
     }
     if given.len() > 1 {
-        for other in given.iter().filter(|name| **name != wanted) {
+        for other in given.iter().filter(|name| **name != expected) {
             errors.forbidden(field.child(other), "must populate the given metric source only");
         }
     }
@@ -218,7 +218,7 @@ fn validate_source(metric: &MetricSpec, name: &str, field: Path<'_>, errors: &mu
                 errors.required(field.child("name"), "must specify a resource name");
             }
             validate_target(given, target, errors);
-            validate_use(given, target, errors);
+            validate_resource_target(given, target, errors);
         }
     }
 }
@@ -252,8 +252,8 @@ fn validate_target(target: &MetricTarget, field: Path<'_>, errors: &mut Errors) 
     }
 }
 
-/// A share of what was requested, or an amount.
-fn validate_use(target: &MetricTarget, field: Path<'_>, errors: &mut Errors) {
+/// Exactly one of `averageUtilization` and `averageValue` must be set.
+fn validate_resource_target(target: &MetricTarget, field: Path<'_>, errors: &mut Errors) {
     match (target.average_utilization, &target.average_value) {
         (None, None) => {
             let detail = "must set either a target raw value or a target utilization";
@@ -267,7 +267,7 @@ fn validate_use(target: &MetricTarget, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-/// `containerResource` of `ContainerResource`.
+/// `ContainerResource` becomes `containerResource`.
 fn lower_camel(name: &str) -> String {
     let mut letters = name.chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::names;
 use podlab_model::networking::{
@@ -12,10 +12,10 @@ use podlab_model::networking::{
 };
 
 use super::Strategy;
-use super::pod_spec::{one_of, port_number};
+use super::pod_spec::{validate_one_of, validate_port_number};
 
 const PATH_TYPES: [&str; 3] = ["Exact", "ImplementationSpecific", "Prefix"];
-/// What a path may not contain, and what it may not end with. Source: `invalidPathSequences`, `invalidPathSuffixes`.
+/// Source: `invalidPathSequences`, `invalidPathSuffixes`.
 const BAD_SEQUENCES: [&str; 5] = ["//", "/./", "/../", "%2f", "%2F"];
 const BAD_SUFFIXES: [&str; 2] = ["/..", "/."];
 
@@ -41,14 +41,14 @@ impl Strategy for Ingress {
             errors.invalid("spec", serde_json::Value::Null, "either `defaultBackend` or `rules` must be specified");
         }
         if let Some(default) = &spec.default_backend {
-            backend(default, "spec.defaultBackend", errors);
+            validate_backend(default, "spec.defaultBackend", errors);
         }
         for (index, rule) in rules.iter().enumerate() {
             validate_rule(rule, &format!("spec.rules[{index}]"), errors);
         }
         for (index, tls) in spec.tls.iter().flatten().enumerate() {
             for (at, host) in tls.hosts.iter().flatten().enumerate() {
-                errors.all_invalid(format_args!("spec.tls[{index}].hosts[{at}]"), host, host_faults(host));
+                errors.all_invalid(format_args!("spec.tls[{index}].hosts[{at}]"), host, host_errors(host));
             }
             if let Some(secret) = tls.secret_name.as_deref().filter(|name| !name.is_empty()) {
                 let field = format!("spec.tls[{index}].secretName");
@@ -61,7 +61,7 @@ impl Strategy for Ingress {
     }
 }
 
-fn host_faults(host: &str) -> Vec<String> {
+fn host_errors(host: &str) -> Vec<String> {
     if host.contains('*') { names::wildcard_dns1123_subdomain(host) } else { names::dns1123_subdomain(host) }
 }
 
@@ -70,7 +70,7 @@ fn validate_rule(rule: &IngressRule, field: &str, errors: &mut Errors) {
         if host.parse::<IpAddr>().is_ok() {
             errors.invalid(format_args!("{field}.host"), host, "must be a DNS name, not an IP address");
         }
-        errors.all_invalid(format_args!("{field}.host"), host, host_faults(host));
+        errors.all_invalid(format_args!("{field}.host"), host, host_errors(host));
     }
     let Some(http) = &rule.http else { return };
     if http.paths.is_empty() {
@@ -104,10 +104,10 @@ fn validate_path(path: &HTTPIngressPath, field: &str, errors: &mut Errors) {
         }
         other => errors.unsupported(format_args!("{field}.pathType"), other, &PATH_TYPES),
     }
-    backend(&path.backend, &format!("{field}.backend"), errors);
+    validate_backend(&path.backend, &format!("{field}.backend"), errors);
 }
 
-fn backend(backend: &IngressBackend, field: &str, errors: &mut Errors) {
+fn validate_backend(backend: &IngressBackend, field: &str, errors: &mut Errors) {
     match (&backend.service, &backend.resource) {
         (Some(_), Some(_)) => {
             errors.invalid(field, "", "cannot set both resource and service backends");
@@ -124,18 +124,18 @@ fn backend(backend: &IngressBackend, field: &str, errors: &mut Errors) {
                     names::dns1035_label(&service.name),
                 );
             }
-            port(service.port.as_ref(), field, errors);
+            validate_port(service.port.as_ref(), field, errors);
         }
     }
 }
 
-fn port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Errors) {
+fn validate_port(port: Option<&ServiceBackendPort>, field: &str, errors: &mut Errors) {
     let number = port.and_then(|port| port.number).filter(|number| *number != 0);
     let name = port.and_then(|port| port.name.as_deref()).filter(|name| !name.is_empty());
     match (number, name) {
         (Some(_), Some(_)) => errors.invalid(field, "", "cannot set both port name & port number"),
         (None, None) => errors.required(field, "port name or number is required"),
-        (Some(number), None) => port_number(number, format_args!("{field}.service.port.number"), errors),
+        (Some(number), None) => validate_port_number(number, format_args!("{field}.service.port.number"), errors),
         (None, Some(name)) => {
             errors.all_invalid(format_args!("{field}.service.port.name"), name, names::port_name(name));
         }
@@ -166,7 +166,7 @@ impl Strategy for IngressClass {
         {
             errors.required(format_args!("spec.parameters.{name}"), "");
         }
-        one_of(parameters.scope.as_deref(), &["Cluster", "Namespace"], "spec.parameters.scope", errors);
+        validate_one_of(parameters.scope.as_deref(), &["Cluster", "Namespace"], "spec.parameters.scope", errors);
         if parameters.scope.as_deref() == Some("Namespace") && parameters.namespace.is_none() {
             errors.required("spec.parameters.namespace", "`parameters.scope` is set to 'Namespace'");
         }

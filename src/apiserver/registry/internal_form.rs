@@ -1,5 +1,5 @@
-//! A Pod's spec as the API server's internal types write it: every field, under its Go name, in the order of the Go structs.
-//! Refusals of updates show it, as the two sides of a difference; other refusals show smaller structs as a value.
+//! Renders values as the JSON of the API server's internal Go types: every field, under its Go name, in declaration order.
+//! Validation errors use this form for invalid values and for the diff of a forbidden update.
 //!
 //! Source of names and order: `pkg/apis/core/types.go`. Types that are not in the table (volumes of cloud vendors) show the fields
 //! that are set, in alphabetical order.
@@ -10,8 +10,8 @@ use serde_json::{Map, Value};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::{json_text, unified_diff};
 
-/// The Go structs: name and fields. A field is a Go name and what stands there when nothing is set: `s` an empty text, `i` zero,
-/// `b` false, `*` null; or the struct that it holds: `T` always, `*T` if set, `[]T` many.
+/// The Go structs, as name and fields. A field is `GoName:shape`. The shape is its zero value (`s` empty string, `i` zero, `b`
+/// false, `*` null) or a struct type: `T`, `*T` or `[]T`.
 const STRUCTS: &[(&str, &str)] = &[
     (
         "PodSpec",
@@ -179,44 +179,43 @@ const STRUCTS: &[(&str, &str)] = &[
 /// Fields of the spec that the internal types keep in its security context.
 const IN_SECURITY_CONTEXT: [&str; 5] = ["hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers"];
 
-/// What is different between two states of a struct of the table, line by line.
-pub(super) fn difference(name: &str, old: &impl Serialize, new: &impl Serialize) -> String {
-    unified_diff::unified_by_runs(&lines(name, old), &lines(name, new))
+/// The unified diff of two values of the Go struct `name`.
+pub(super) fn diff(name: &str, old: &impl Serialize, new: &impl Serialize) -> String {
+    unified_diff::unified_difflib(&to_lines(name, old), &to_lines(name, new))
 }
 
 /// The lines of a struct, indented by one space per level.
-fn lines(name: &str, value: &impl Serialize) -> Vec<String> {
+fn to_lines(name: &str, value: &impl Serialize) -> Vec<String> {
     let value = serde_json::to_value(value).unwrap_or_default();
-    let mut lines = Lines { done: Vec::new(), open: String::new(), depth: 0, is_compact: false };
-    lines.structure(name, &if name == "PodSpec" { with_whole_context(value) } else { value });
-    lines.end();
-    lines.done
+    let mut lines = JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: false };
+    lines.write_struct(name, &if name == "PodSpec" { move_to_security_context(value) } else { value });
+    lines.finish_line();
+    lines.lines
 }
 
-/// A struct of the table in one line, without blanks.
-pub(super) fn text(name: &str, value: &impl Serialize) -> String {
-    let mut lines = Lines { done: Vec::new(), open: String::new(), depth: 0, is_compact: true };
-    lines.structure(name, &serde_json::to_value(value).unwrap_or_default());
-    lines.open
+/// Compact JSON of a value of the Go struct `name`.
+pub(super) fn to_json(name: &str, value: &impl Serialize) -> String {
+    let mut lines = JsonWriter { lines: Vec::new(), current_line: String::new(), depth: 0, is_compact: true };
+    lines.write_struct(name, &serde_json::to_value(value).unwrap_or_default());
+    lines.current_line
 }
 
-/// A template of Pods, whose metadata Go writes among its own fields.
-pub(super) fn template_text(template: &PodTemplateSpec) -> String {
+/// Go inlines the metadata fields of a Pod template.
+pub(super) fn template_json(template: &PodTemplateSpec) -> String {
     let metadata = serde_json::to_value(template.metadata.as_ref()).unwrap_or_default();
     let filled = ["name", "labels", "annotations", "finalizers"]
         .into_iter()
         .filter_map(|name| Some((name, metadata.get(name)?)));
-    let among: String = filled.map(|(name, value)| format!("\"{name}\":{},", json_text::compact(value))).collect();
-    format!("{{{among}\"Spec\":{}}}", template_spec_text(template))
+    let inlined: String = filled.map(|(name, value)| format!("\"{name}\":{},", json_text::compact(value))).collect();
+    format!("{{{inlined}\"Spec\":{}}}", template_spec_json(template))
 }
 
-/// What a template says of its Pods themselves.
-pub(super) fn template_spec_text(template: &PodTemplateSpec) -> String {
-    text("PodSpec", &with_whole_context(serde_json::to_value(template.spec.as_ref()).unwrap_or_default()))
+pub(super) fn template_spec_json(template: &PodTemplateSpec) -> String {
+    to_json("PodSpec", &move_to_security_context(serde_json::to_value(template.spec.as_ref()).unwrap_or_default()))
 }
 
 /// The internal types keep some fields of the spec in its security context.
-fn with_whole_context(mut spec: Value) -> Value {
+fn move_to_security_context(mut spec: Value) -> Value {
     if let Value::Object(fields) = &mut spec {
         let moved: Map<String, Value> =
             IN_SECURITY_CONTEXT.iter().filter_map(|name| Some(((*name).to_owned(), fields.remove(*name)?))).collect();
@@ -227,111 +226,112 @@ fn with_whole_context(mut spec: Value) -> Value {
     spec
 }
 
-struct Lines {
-    done: Vec<String>,
-    open: String,
+struct JsonWriter {
+    lines: Vec<String>,
+    current_line: String,
     depth: usize,
-    /// All in one line.
+    /// A single line without spaces.
     is_compact: bool,
 }
 
-impl Lines {
-    fn end(&mut self) {
-        self.done.push(std::mem::take(&mut self.open));
+impl JsonWriter {
+    fn finish_line(&mut self) {
+        self.lines.push(std::mem::take(&mut self.current_line));
     }
 
-    fn begin(&mut self) {
+    fn start_line(&mut self) {
         if !self.is_compact {
-            self.end();
-            self.open = " ".repeat(self.depth);
+            self.finish_line();
+            self.current_line = " ".repeat(self.depth);
         }
     }
 
-    /// The name of a field, and what stands behind it.
-    fn name(&mut self, quoted: &str) {
-        self.open.push_str(quoted);
-        self.open.push_str(if self.is_compact { ":" } else { ": " });
+    fn write_key(&mut self, quoted: &str) {
+        self.current_line.push_str(quoted);
+        self.current_line.push_str(if self.is_compact { ":" } else { ": " });
     }
 
-    /// A bracket, what is in it (each call of `item` writes one thing), and the closing bracket.
-    fn bracket<T>(
+    /// Writes comma-separated items between `open` and `close`.
+    fn write_delimited<T>(
         &mut self,
         open: char,
         close: char,
         items: impl Iterator<Item = T>,
         mut item: impl FnMut(&mut Self, T),
     ) {
-        self.open.push(open);
+        self.current_line.push(open);
         self.depth += 1;
         let mut is_empty = true;
         for one in items {
             if !is_empty {
-                self.open.push(',');
+                self.current_line.push(',');
             }
             is_empty = false;
-            self.begin();
+            self.start_line();
             item(self, one);
         }
         self.depth -= 1;
         if !is_empty {
-            self.begin();
+            self.start_line();
         }
-        self.open.push(close);
+        self.current_line.push(close);
     }
 
-    fn structure(&mut self, name: &str, value: &Value) {
-        let Some((_, fields)) = STRUCTS.iter().find(|(known, _)| *known == name) else { return self.plain(value) };
-        self.bracket(
+    fn write_struct(&mut self, name: &str, value: &Value) {
+        let Some((_, fields)) = STRUCTS.iter().find(|(known, _)| *known == name) else {
+            return self.write_value(value);
+        };
+        self.write_delimited(
             '{',
             '}',
             fields.split_whitespace().filter_map(|field| field.split_once(':')),
-            |lines, (go, shape)| {
-                lines.name(&format!("\"{go}\""));
-                lines.field(shape, value.get(wire_name(go)).filter(|value| !value.is_null()));
+            |lines, (go_name, shape)| {
+                lines.write_key(&format!("\"{go_name}\""));
+                lines.write_field(shape, value.get(json_name(go_name)).filter(|value| !value.is_null()));
             },
         );
     }
 
-    fn field(&mut self, shape: &str, value: Option<&Value>) {
+    fn write_field(&mut self, shape: &str, value: Option<&Value>) {
         match (shape, value) {
-            ("s", None) => self.open.push_str("\"\""),
-            ("i", None) => self.open.push('0'),
-            ("b", None) => self.open.push_str("false"),
-            ("s" | "i" | "b" | "*", Some(value)) => self.plain(value),
+            ("s", None) => self.current_line.push_str("\"\""),
+            ("i", None) => self.current_line.push('0'),
+            ("b", None) => self.current_line.push_str("false"),
+            ("s" | "i" | "b" | "*", Some(value)) => self.write_value(value),
             (_, Some(Value::Array(items))) if shape.starts_with("[]") => {
-                self.bracket('[', ']', items.iter(), |lines, item| lines.structure(&shape[2..], item));
+                self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_struct(&shape[2..], item));
             }
-            (_, Some(value)) => self.structure(shape.trim_start_matches('*'), value),
-            (_, None) if shape.starts_with(['*', '[']) => self.open.push_str("null"),
-            (_, None) => self.structure(shape, &Value::Null),
+            (_, Some(value)) => self.write_struct(shape.trim_start_matches('*'), value),
+            (_, None) if shape.starts_with(['*', '[']) => self.current_line.push_str("null"),
+            (_, None) => self.write_struct(shape, &Value::Null),
         }
     }
 
-    /// A value as it is; fields of an unknown struct under their Go names, keys of a map as they are.
-    fn plain(&mut self, value: &Value) {
+    /// Writes a value that has no entry in `STRUCTS`, with its keys unchanged.
+    fn write_value(&mut self, value: &Value) {
         match value {
-            Value::Object(fields) => self.bracket('{', '}', fields.iter(), |lines, (name, value)| {
-                lines.name(&Value::from(name.as_str()).to_string());
-                lines.plain(value);
+            Value::Object(fields) => self.write_delimited('{', '}', fields.iter(), |lines, (name, value)| {
+                lines.write_key(&Value::from(name.as_str()).to_string());
+                lines.write_value(value);
             }),
-            Value::Array(items) => self.bracket('[', ']', items.iter(), |lines, item| lines.plain(item)),
+            Value::Array(items) => self.write_delimited('[', ']', items.iter(), |lines, item| lines.write_value(item)),
             other => {
-                // Go escapes what HTML would take for its own.
+                // Go's JSON encoder escapes HTML characters.
                 let text = other.to_string().replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026");
-                self.open.push_str(&text);
+                self.current_line.push_str(&text);
             }
         }
     }
 }
 
-/// `dnsPolicy` of `DNSPolicy`.
-fn wire_name(go: &str) -> String {
-    match go {
+/// `DNSPolicy` becomes `dnsPolicy`.
+fn json_name(go_name: &str) -> String {
+    match go_name {
         "CephFS" => return "cephfs".into(),
         "StorageOS" => return "storageos".into(),
         _ => {}
     }
-    let capitals = go.bytes().take_while(u8::is_ascii_uppercase).count();
-    let lowered = if capitals == go.len() { capitals } else { capitals.saturating_sub(1).max(1) };
-    go[..lowered].to_ascii_lowercase() + &go[lowered..]
+    let capitals = go_name.bytes().take_while(u8::is_ascii_uppercase).count();
+    let lowered = if capitals == go_name.len() { capitals } else { capitals.saturating_sub(1).max(1) };
+    go_name[..lowered].to_ascii_lowercase() + &go_name[lowered..]
 }

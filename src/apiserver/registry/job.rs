@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::Meta;
@@ -11,8 +11,8 @@ use podlab_model::core::{Affinity, Container, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::selector::Selector;
 
-use super::deployment::not_negative;
-use super::pod_spec::one_of;
+use super::deployment::validate_non_negative;
+use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, pod_failure_policy, pod_template};
 
 /// The labels that join Pods to their Job. Source: `batch.ControllerUidLabel` and its legacy form.
@@ -42,8 +42,8 @@ impl Strategy for Job {
         for condition in rules.flat_map(|rule| rule.on_pod_conditions.iter_mut().flatten()) {
             condition.status.get_or_insert_with(|| "True".into());
         }
-        pod_template::default(&mut spec.template);
-        take_labels(self);
+        pod_template::set_defaults(&mut spec.template);
+        default_labels(self);
     }
 
     fn prepare_for_create(&mut self, _now: SimTime) {
@@ -53,7 +53,7 @@ impl Strategy for Job {
         if spec.manual_selector != Some(true) {
             generate_selector(spec, &uid, &name);
         }
-        take_labels(self);
+        default_labels(self);
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
@@ -72,7 +72,7 @@ impl Strategy for Job {
         }
         let none = Default::default();
         let labels = spec.template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
-        // No selector finds no Pod.
+        // A missing selector matches nothing.
         if Selector::from_typed(spec.selector.as_ref()).is_ok_and(|selector| !selector.matches(labels)) {
             let detail = "`selector` does not match template `labels`";
             errors.invalid("spec.template.metadata.labels", json!(labels), detail);
@@ -81,7 +81,7 @@ impl Strategy for Job {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         const IMMUTABLE: &str = "field is immutable";
-        let is_at_rest = is_at_rest(old);
+        let allows_template_update = allows_template_update(old);
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
         let is_elastic = new.completion_mode.as_deref() == Some("Indexed") && new.completions == new.parallelism;
         if new.completions != old.completions && !is_elastic {
@@ -92,20 +92,21 @@ impl Strategy for Job {
         if new.selector != old.selector {
             errors.invalid("spec.selector", json!(new.selector), IMMUTABLE);
         }
-        if is_at_rest {
-            if with_changes_of(&old.template, &new.template).spec != new.template.spec {
-                let shown = internal_form::template_spec_text(&new.template);
-                errors.invalid_text("spec.template.spec", &shown, IMMUTABLE);
+        if allows_template_update {
+            if with_mutable_fields(&old.template, &new.template).spec != new.template.spec {
+                let rendered = internal_form::template_spec_json(&new.template);
+                errors.invalid_preformatted("spec.template.spec", &rendered, IMMUTABLE);
             }
         } else if new.template != old.template {
-            errors.invalid_text("spec.template", &internal_form::template_text(&new.template), IMMUTABLE);
+            errors.invalid_preformatted("spec.template", &internal_form::template_json(&new.template), IMMUTABLE);
         }
         if new.completion_mode != old.completion_mode {
             errors.invalid("spec.completionMode", json!(new.completion_mode), IMMUTABLE);
         }
         if new.pod_failure_policy != old.pod_failure_policy {
-            let shown = new.pod_failure_policy.as_ref().map(|policy| internal_form::text("PodFailurePolicy", policy));
-            errors.invalid_text("spec.podFailurePolicy", shown.as_deref().unwrap_or("null"), IMMUTABLE);
+            let rendered =
+                new.pod_failure_policy.as_ref().map(|policy| internal_form::to_json("PodFailurePolicy", policy));
+            errors.invalid_preformatted("spec.podFailurePolicy", rendered.as_deref().unwrap_or("null"), IMMUTABLE);
         }
         if new.backoff_limit_per_index != old.backoff_limit_per_index {
             errors.invalid("spec.backoffLimitPerIndex", json!(new.backoff_limit_per_index), IMMUTABLE);
@@ -116,18 +117,18 @@ impl Strategy for Job {
     }
 }
 
-/// Whether a Job is suspended and has no Pods any more, so that the Pods to come may become others.
-/// Source: `shouldAllowMutablePodTemplate`.
-fn is_at_rest(job: &Job) -> bool {
+/// Whether the Job is suspended and has no active Pods. Source: `shouldAllowMutablePodTemplate`.
+fn allows_template_update(job: &Job) -> bool {
     let is_suspended = job.spec.as_ref().is_some_and(|spec| spec.suspend == Some(true));
     let status = job.status.clone().unwrap_or_default();
-    let is_told = || status.conditions.iter().flatten().any(|one| one.type_ == "Suspended" && one.status == "True");
-    is_suspended && status.active.unwrap_or(0) == 0 && (status.start_time.is_none() || is_told())
+    let has_suspended_condition =
+        || status.conditions.iter().flatten().any(|one| one.type_ == "Suspended" && one.status == "True");
+    is_suspended && status.active.unwrap_or(0) == 0 && (status.start_time.is_none() || has_suspended_condition())
 }
 
-/// A template with what may be changed while its Job is at rest taken from `new`: where its Pods may go, what they ask for, and
-/// their metadata. Source: `validatePodTemplateUpdate`, `AllowMutableSchedulingDirectives`, `validatePodResourceUpdatesOnly`.
-fn with_changes_of(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTemplateSpec {
+/// `old` with the fields that a suspended Job may change copied from `new`: scheduling directives, resources and metadata.
+/// Source: `validatePodTemplateUpdate`, `AllowMutableSchedulingDirectives`, `validatePodResourceUpdatesOnly`.
+fn with_mutable_fields(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTemplateSpec {
     let mut template = old.clone();
     template.metadata.clone_from(&new.metadata);
     if let (Some(spec), Some(new)) = (&mut template.spec, &new.spec) {
@@ -139,8 +140,8 @@ fn with_changes_of(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTemplateS
         spec.node_selector.clone_from(&new.node_selector);
         spec.tolerations.clone_from(&new.tolerations);
         spec.scheduling_gates.clone_from(&new.scheduling_gates);
-        take_resources(&mut spec.containers, &new.containers);
-        take_resources(
+        copy_resources(&mut spec.containers, &new.containers);
+        copy_resources(
             spec.init_containers.as_deref_mut().unwrap_or_default(),
             new.init_containers.as_deref().unwrap_or_default(),
         );
@@ -148,7 +149,7 @@ fn with_changes_of(old: &PodTemplateSpec, new: &PodTemplateSpec) -> PodTemplateS
     template
 }
 
-fn take_resources(old: &mut [Container], new: &[Container]) {
+fn copy_resources(old: &mut [Container], new: &[Container]) {
     if old.len() == new.len() {
         for (old, new) in old.iter_mut().zip(new).filter(|(old, new)| old.name == new.name) {
             old.resources.clone_from(&new.resources);
@@ -157,7 +158,7 @@ fn take_resources(old: &mut [Container], new: &[Container]) {
 }
 
 /// A Job without labels has those of its template.
-fn take_labels(job: &mut Job) {
+fn default_labels(job: &mut Job) {
     let labels = job.spec.as_ref().and_then(|spec| spec.template.metadata.as_ref()?.labels.clone());
     if job.metadata.labels.as_ref().is_none_or(std::collections::BTreeMap::is_empty) {
         job.metadata.labels = labels;
@@ -175,25 +176,25 @@ fn generate_selector(spec: &mut JobSpec, uid: &str, name: &str) {
     selector.match_labels.get_or_insert_default().insert(CONTROLLER_UID.into(), uid.to_owned());
 }
 
-/// What is wrong with a Job's spec at `field`; CronJobs have one too.
+/// Also used for the `jobTemplate` of CronJobs.
 pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     let at = |name: &str| format!("{field}.{name}");
-    not_negative(spec.parallelism, &at("parallelism"), errors);
-    not_negative(spec.completions, &at("completions"), errors);
+    validate_non_negative(spec.parallelism, &at("parallelism"), errors);
+    validate_non_negative(spec.completions, &at("completions"), errors);
     if let Some(seconds) = spec.active_deadline_seconds.filter(|seconds| *seconds < 0) {
         errors.invalid(at("activeDeadlineSeconds"), seconds, "must be greater than or equal to 0");
     }
-    not_negative(spec.backoff_limit, &at("backoffLimit"), errors);
-    not_negative(spec.ttl_seconds_after_finished, &at("ttlSecondsAfterFinished"), errors);
-    not_negative(spec.backoff_limit_per_index, &at("backoffLimitPerIndex"), errors);
-    not_negative(spec.max_failed_indexes, &at("maxFailedIndexes"), errors);
+    validate_non_negative(spec.backoff_limit, &at("backoffLimit"), errors);
+    validate_non_negative(spec.ttl_seconds_after_finished, &at("ttlSecondsAfterFinished"), errors);
+    validate_non_negative(spec.backoff_limit_per_index, &at("backoffLimitPerIndex"), errors);
+    validate_non_negative(spec.max_failed_indexes, &at("maxFailedIndexes"), errors);
     if spec.max_failed_indexes.is_some() && spec.backoff_limit_per_index.is_none() {
         errors.required(at("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
     }
     if let Some(name) = spec.managed_by.as_deref().filter(|name| !name.contains('/')) {
         errors.invalid(at("managedBy"), name, "must be a domain-prefixed path (such as \"acme.io/foo\")");
     }
-    one_of(spec.completion_mode.as_deref(), &["Indexed", "NonIndexed"], at("completionMode"), errors);
+    validate_one_of(spec.completion_mode.as_deref(), &["Indexed", "NonIndexed"], at("completionMode"), errors);
     if spec.completion_mode.as_deref() == Some("Indexed") {
         validate_indexed(spec, &at, errors);
     } else {
@@ -208,17 +209,17 @@ pub(super) fn validate_spec(spec: &JobSpec, field: &str, errors: &mut Errors) {
     }
     pod_failure_policy::validate(spec, Path::new(field).child("podFailurePolicy"), errors);
     if let Some(policy) = spec.success_policy.as_ref().filter(|_| spec.completion_mode.as_deref() != Some("Indexed")) {
-        errors.invalid_text(
+        errors.invalid_preformatted(
             at("successPolicy"),
-            &internal_form::text("SuccessPolicy", policy),
+            &internal_form::to_json("SuccessPolicy", policy),
             "requires indexed completion mode",
         );
     }
     let policies: &[&str] =
         if spec.pod_failure_policy.is_some() { &["Failed"] } else { &["Failed", "TerminatingOrFailed"] };
-    one_of(spec.pod_replacement_policy.as_deref(), policies, at("podReplacementPolicy"), errors);
+    validate_one_of(spec.pod_replacement_policy.as_deref(), policies, at("podReplacementPolicy"), errors);
     pod_template::validate_template(&spec.template, &at("template"), errors);
-    ends(&spec.template, spec.pod_failure_policy.is_some(), &at("template"), errors);
+    validate_restart_policy(&spec.template, spec.pod_failure_policy.is_some(), &at("template"), errors);
 }
 
 fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut Errors) {
@@ -236,8 +237,8 @@ fn validate_indexed(spec: &JobSpec, at: &impl Fn(&str) -> String, errors: &mut E
     }
 }
 
-/// The Pods of a Job must be able to end.
-fn ends(template: &PodTemplateSpec, has_policy: bool, field: &str, errors: &mut Errors) {
+/// The Pods of a Job must be able to terminate.
+fn validate_restart_policy(template: &PodTemplateSpec, has_policy: bool, field: &str, errors: &mut Errors) {
     let policy = template.spec.as_ref().and_then(|spec| spec.restart_policy.as_deref()).unwrap_or_default();
     match policy {
         "" | "Always" => {
@@ -249,7 +250,7 @@ fn ends(template: &PodTemplateSpec, has_policy: bool, field: &str, errors: &mut 
             errors.invalid(format_args!("{field}.spec.restartPolicy"), policy, detail);
         }
         policy => {
-            one_of(Some(policy), &["OnFailure", "Never"], format_args!("{field}.spec.restartPolicy"), errors);
+            validate_one_of(Some(policy), &["OnFailure", "Never"], format_args!("{field}.spec.restartPolicy"), errors);
         }
     }
 }

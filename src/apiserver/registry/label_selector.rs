@@ -1,17 +1,16 @@
-//! Selectors of labels, wherever an object has one.
+//! Validation of label selectors.
 //!
 //! Source: `apimachinery/pkg/apis/meta/v1/validation/validation.go`, `ValidateLabelSelector`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::metav1::LabelSelector;
 use podlab_model::names;
 
-/// What is wrong with a selector at `field`; nothing, when there is none.
 pub(super) fn validate(selector: Option<&LabelSelector>, field: Path<'_>, errors: &mut Errors) {
     let Some(selector) = selector else { return };
     if let Some(labels) = &selector.match_labels {
-        super::metadata::labels(field.child("matchLabels"), labels, errors);
+        super::metadata::validate_labels(field.child("matchLabels"), labels, errors);
     }
     let list = field.child("matchExpressions");
     for (index, expression) in selector.match_expressions.iter().flatten().enumerate() {

@@ -1,6 +1,6 @@
 //! Leases. Source: `pkg/apis/coordination/validation/validation.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::coordination::Lease;
 
 use super::Strategy;

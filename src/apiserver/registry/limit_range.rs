@@ -2,24 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::core::{LimitRange, LimitRangeItem};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Quantity, names};
 
 use super::Strategy;
 
-type Amounts = BTreeMap<String, WireQuantity>;
+type ResourceList = BTreeMap<String, WireQuantity>;
 
 impl Strategy for LimitRange {
     fn set_defaults(&mut self) {
         let Some(spec) = &mut self.spec else { return };
         for item in spec.limits.iter_mut().filter(|item| item.type_ == "Container") {
             let default = item.default.get_or_insert_default();
-            fill(default, item.max.as_ref());
+            fill_missing(default, item.max.as_ref());
             let request = item.default_request.get_or_insert_default();
-            fill(request, Some(default));
-            fill(request, item.min.as_ref());
+            fill_missing(request, Some(default));
+            fill_missing(request, item.min.as_ref());
             for empty in [&mut item.default, &mut item.default_request] {
                 empty.take_if(|amounts| amounts.is_empty());
             }
@@ -45,8 +45,7 @@ impl Strategy for LimitRange {
     }
 }
 
-/// Adds the amounts that are missing.
-fn fill(amounts: &mut Amounts, from: Option<&Amounts>) {
+fn fill_missing(amounts: &mut ResourceList, from: Option<&ResourceList>) {
     for (resource, amount) in from.into_iter().flatten() {
         amounts.entry(resource.clone()).or_insert_with(|| amount.clone());
     }
@@ -62,7 +61,8 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
         }
     }
     if item.type_ == "PersistentVolumeClaim" {
-        let has = |amounts: &Option<Amounts>| amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"));
+        let has =
+            |amounts: &Option<ResourceList>| amounts.as_ref().is_some_and(|amounts| amounts.contains_key("storage"));
         if !has(&item.min) && !has(&item.max) {
             let detail = "either minimum or maximum storage value is required, but neither was provided";
             errors.required(format_args!("{field}.limits"), detail);
@@ -77,11 +77,11 @@ fn validate_item(item: &LimitRangeItem, field: &str, errors: &mut Errors) {
 
 fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors: &mut Errors) {
     let is_pod = item.type_ == "Pod";
-    let amount = |amounts: &Option<Amounts>| amounts.as_ref().and_then(|amounts| amounts.get(resource)).cloned();
+    let amount = |amounts: &Option<ResourceList>| amounts.as_ref().and_then(|amounts| amounts.get(resource)).cloned();
     let (min, max) = (amount(&item.min), amount(&item.max));
     let default = amount(&item.default).filter(|_| !is_pod);
     let request = amount(&item.default_request).filter(|_| !is_pod);
-    // Which must not be greater than which, where that is told, and which of the two is shown there.
+    // Lower bound, upper bound, and the field and value that the error reports.
     let ordered = [
         (("min value", &min), ("max value", &max), "min", &min),
         (("min value", &min), ("default request value", &request), "defaultRequest", &request),
@@ -90,12 +90,12 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
         (("min value", &min), ("default value", &default), "default", &min),
         (("default value", &default), ("max value", &max), "default", &max),
     ];
-    for (low, high, at, shown) in ordered {
-        if let ((one, Some(least)), (other, Some(most)), Some(shown)) = (low, high, shown)
-            && parsed(least) > parsed(most)
+    for (low, high, at, reported) in ordered {
+        if let ((one, Some(least)), (other, Some(most)), Some(reported)) = (low, high, reported)
+            && parse_quantity(least) > parse_quantity(most)
         {
             let detail = format!("{one} {} is greater than {other} {}", least.0, most.0);
-            errors.invalid(format_args!("{field}.{at}[{resource}]"), shown.0.as_str(), detail);
+            errors.invalid(format_args!("{field}.{at}[{resource}]"), reported.0.as_str(), detail);
         }
     }
     if let Some(ratio) = amount(&item.max_limit_request_ratio) {
@@ -109,7 +109,7 @@ fn validate_resource(item: &LimitRangeItem, resource: &str, field: &str, errors:
     }
 }
 
-/// A ratio that the bounds themselves do not allow says nothing.
+/// The ratio must be between 1 and max/min.
 fn validate_ratio(
     ratio: &WireQuantity,
     min: Option<&WireQuantity>,
@@ -117,20 +117,20 @@ fn validate_ratio(
     field: std::fmt::Arguments<'_>,
     errors: &mut Errors,
 ) {
-    let Some(number) = parsed(ratio) else { return };
+    let Some(number) = parse_quantity(ratio) else { return };
     if number < Quantity::from_value(1) {
         errors.invalid(field, ratio.0.as_str(), format!("ratio {} is less than 1", ratio.0));
     }
-    let (Some(min), Some(max)) = (min.and_then(parsed), max.and_then(parsed)) else { return };
+    let (Some(min), Some(max)) = (min.and_then(parse_quantity), max.and_then(parse_quantity)) else { return };
     let milli = |quantity: Quantity| i128::from(quantity.milli_value());
     if min.sign() > 0 && milli(number) * milli(min) > milli(max) * 1000 {
-        // Only shown, in six places as Go does; whether it is too great is computed in whole numbers.
+        // The float is only for the message (six decimals, as in Go); the comparison uses integers.
         let most = max.milli_value() as f64 / min.milli_value() as f64;
         let detail = format!("ratio {} is greater than max/min = {most:.6}", ratio.0);
         errors.invalid(field, ratio.0.as_str(), detail);
     }
 }
 
-fn parsed(amount: &WireQuantity) -> Option<Quantity> {
+fn parse_quantity(amount: &WireQuantity) -> Option<Quantity> {
     Quantity::parse(&amount.0).ok()
 }

@@ -1,19 +1,19 @@
-//! Metadata: what the server fills in, and what is wrong with what a client sent.
+//! `ObjectMeta`: server-populated fields and validation.
 //!
 //! Source: `apimachinery/pkg/api/validation/objectmeta.go`, `apiserver/pkg/registry/rest/meta.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::{SimTime, Stream};
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Meta, names, time};
 
 use super::Strategy;
 
-/// All keys and values of the annotations together. Source: `TotalAnnotationSizeLimitB`.
+/// Limit on the total size of keys and values, in bytes. Source: `TotalAnnotationSizeLimitB`.
 const ANNOTATIONS_SIZE_MAX: usize = 256 * 1024;
-/// The longest base of a generated name, and the letters that are added. Source: `storage/names/generate.go`.
+/// Lengths of the prefix and the random suffix of a generated name. Source: `storage/names/generate.go`.
 const GENERATED_BASE_MAX: usize = 58;
-const GENERATED_SUFFIX: usize = 5;
+const GENERATED_SUFFIX_LENGTH: usize = 5;
 /// Finalizers that need no domain. Source: `metav1.FinalizerOrphanDependents`, `FinalizerDeleteDependents`, `core.FinalizerKubernetes`.
 const STANDARD_FINALIZERS: [&str; 3] = ["kubernetes", "orphan", "foregroundDeletion"];
 
@@ -25,7 +25,7 @@ pub(super) fn has_empty(meta: &ObjectMeta) -> bool {
         || meta.owner_references.as_ref().is_some_and(|all| all.is_empty())
 }
 
-/// Lists and maps with nothing in them are not there, as `omitempty` leaves them out.
+/// Removes empty lists and maps, as `omitempty` does.
 pub(super) fn drop_empty(meta: &mut ObjectMeta) {
     meta.labels.take_if(|all| all.is_empty());
     meta.annotations.take_if(|all| all.is_empty());
@@ -33,7 +33,7 @@ pub(super) fn drop_empty(meta: &mut ObjectMeta) {
     meta.owner_references.take_if(|all| all.is_empty());
 }
 
-/// Gives a new object what only the server can: uid, time of creation, and the name if one is to be generated.
+/// Sets the uid, the creation time and, with `generateName`, the name.
 pub(crate) fn fill_for_create(meta: &mut ObjectMeta, now: SimTime, random: &mut Stream) {
     meta.creation_timestamp = Some(time::time(now));
     meta.uid = Some(random.uuid());
@@ -46,21 +46,20 @@ pub(crate) fn fill_for_create(meta: &mut ObjectMeta, now: SimTime, random: &mut 
         && let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty())
     {
         let base: String = prefix.chars().take(GENERATED_BASE_MAX).collect();
-        meta.name = Some(format!("{base}{}", random.name_suffix(GENERATED_SUFFIX)));
+        meta.name = Some(format!("{base}{}", random.name_suffix(GENERATED_SUFFIX_LENGTH)));
     }
 }
 
-/// What is wrong with the metadata of a new object.
 pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
     let meta = object.meta();
     if let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty()) {
-        let faults = S::name_faults(&names::without_trailing_dash(prefix));
-        errors.all_invalid("metadata.generateName", prefix, faults);
+        let messages = S::validate_name(&names::mask_trailing_dash(prefix));
+        errors.all_invalid("metadata.generateName", prefix, messages);
     }
     if meta.name().is_empty() {
         errors.required("metadata.name", "name or generateName is required");
     } else {
-        errors.all_invalid("metadata.name", meta.name(), S::name_faults(meta.name()));
+        errors.all_invalid("metadata.name", meta.name(), S::validate_name(meta.name()));
     }
     if object.kind().is_namespaced() {
         if meta.namespace().is_empty() {
@@ -69,12 +68,11 @@ pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {
             errors.all_invalid("metadata.namespace", meta.namespace(), names::dns1123_label(meta.namespace()));
         }
     }
-    validate_maps(meta, errors);
+    validate_labels_and_annotations(meta, errors);
     validate_owners(meta, errors);
     validate_finalizers(meta, errors);
 }
 
-/// What may not change in metadata.
 pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut Errors) {
     if old.deletion_timestamp.is_some() {
         let added: Vec<_> = new
@@ -92,14 +90,13 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
             errors.forbidden("metadata.finalizers", &detail);
         }
     }
-    validate_maps(new, errors);
+    validate_labels_and_annotations(new, errors);
     validate_owners(new, errors);
     validate_finalizers(new, errors);
 }
 
-/// Labels and annotations.
-fn validate_maps(meta: &ObjectMeta, errors: &mut Errors) {
-    labels("metadata.labels", meta.label_map(), errors);
+fn validate_labels_and_annotations(meta: &ObjectMeta, errors: &mut Errors) {
+    validate_labels("metadata.labels", meta.label_map(), errors);
     let mut size = 0;
     for (key, value) in meta.annotations.iter().flatten() {
         size += key.len() + value.len();
@@ -110,44 +107,43 @@ fn validate_maps(meta: &ObjectMeta, errors: &mut Errors) {
     }
 }
 
-/// What is wrong with labels at `field`.
-pub(super) fn labels(
+pub(super) fn validate_labels(
     field: impl std::fmt::Display + Copy,
     labels: &std::collections::BTreeMap<String, String>,
     errors: &mut Errors,
 ) {
     for (key, value) in labels {
-        if !is_plainly_valid(key) {
+        if !is_trivially_valid(key) {
             errors.all_invalid(field, key, names::label_key(key));
         }
-        if !is_plainly_valid(value) {
+        if !is_trivially_valid(value) {
             errors.all_invalid(field, value, names::label_value(value));
         }
     }
 }
 
-/// Whether a text needs no closer look: short, and nothing but lower-case letters and digits.
-fn is_plainly_valid(text: &str) -> bool {
+/// Fast path: a short string of lower-case letters and digits is a valid label key and value.
+fn is_trivially_valid(text: &str) -> bool {
     (1..=names::LABEL_LENGTH_MAX).contains(&text.len())
         && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
 }
 
-/// Source: `ValidateOwnerReferences`. Its messages speak of the list, not of the reference.
+/// Source: `ValidateOwnerReferences`. Its error paths have no list index.
 fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
     const FIELD: &str = "metadata.ownerReferences";
     let mut first: Option<String> = None;
     for owner in meta.owners() {
-        let must = [
+        let required = [
             ("apiVersion", &owner.api_version, "version must not be empty"),
             ("kind", &owner.kind, "must not be empty"),
             ("name", &owner.name, "must not be empty"),
             ("uid", &owner.uid, "must not be empty"),
         ];
-        for (name, value, detail) in must.into_iter().filter(|(_, value, _)| value.is_empty()) {
+        for (name, value, detail) in required.into_iter().filter(|(_, value, _)| value.is_empty()) {
             errors.invalid(format_args!("{FIELD}.{name}"), value.as_str(), detail);
         }
         if (owner.api_version.as_str(), owner.kind.as_str()) == ("v1", "Event") {
-            errors.invalid_text(FIELD, &owner_text(owner), "/v1, Kind=Event is disallowed from being an owner");
+            errors.invalid_preformatted(FIELD, &owner_json(owner), "/v1, Kind=Event is disallowed from being an owner");
         }
         if owner.controller != Some(true) {
             continue;
@@ -156,17 +152,17 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
         match &first {
             None => first = Some(this),
             Some(first) => {
-                let all: Vec<_> = meta.owners().iter().map(owner_text).collect();
+                let all: Vec<_> = meta.owners().iter().map(owner_json).collect();
                 let rule = "Only one reference can have Controller set to true";
                 let detail = format!("{rule}. Found \"true\" in references for {first} and {this}");
-                errors.invalid_text(FIELD, &format!("[{}]", all.join(",")), detail);
+                errors.invalid_preformatted(FIELD, &format!("[{}]", all.join(",")), detail);
             }
         }
     }
 }
 
 /// A reference with its fields in the order in which Go declares them.
-fn owner_text(owner: &OwnerReference) -> String {
+fn owner_json(owner: &OwnerReference) -> String {
     let value = serde_json::to_value(owner).unwrap_or_default();
     let fields = ["apiVersion", "kind", "name", "uid", "controller", "blockOwnerDeletion"];
     let fields: Vec<_> = fields.iter().filter_map(|name| Some(format!("\"{name}\":{}", value.get(*name)?))).collect();
@@ -177,12 +173,12 @@ fn validate_finalizers(meta: &ObjectMeta, errors: &mut Errors) {
     let finalizers = meta.finalizers.as_deref().unwrap_or_default();
     for (index, finalizer) in finalizers.iter().enumerate() {
         let field = format!("metadata.finalizers[{index}]");
-        let faults = names::label_key(finalizer);
-        if faults.is_empty() && !finalizer.contains('/') && !STANDARD_FINALIZERS.contains(&finalizer.as_str()) {
+        let messages = names::label_key(finalizer);
+        if messages.is_empty() && !finalizer.contains('/') && !STANDARD_FINALIZERS.contains(&finalizer.as_str()) {
             let detail = "name is neither a standard finalizer name nor is it fully qualified";
             errors.invalid(&field, finalizer.as_str(), detail);
         }
-        errors.all_invalid(&field, finalizer, faults);
+        errors.all_invalid(&field, finalizer, messages);
     }
     if meta.has_finalizer("orphan") && meta.has_finalizer("foregroundDeletion") {
         let all = serde_json::to_value(finalizers).unwrap_or_default();

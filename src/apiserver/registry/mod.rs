@@ -1,5 +1,5 @@
-//! What the API server knows of each kind: its defaults, what a client may not set, what makes an object invalid, what may
-//! not change. One file per kind; [`Strategy`] is what they have in common.
+//! Per-kind REST strategies: defaulting, fields that clients may not set, validation and immutability. Each kind has a file
+//! that implements [`Strategy`].
 //!
 //! Source: `pkg/registry/*/strategy.go`, `pkg/apis/*/v1/defaults.go`, `pkg/apis/*/validation/validation.go`.
 
@@ -17,7 +17,7 @@ macro_rules! each_of {
     };
 }
 
-/// What a strategy does about a status that only the status subresource may write.
+/// Strategy methods for a status that only the `status` subresource may write.
 macro_rules! has_status {
     () => {
         fn prepare_for_create(&mut self, _now: SimTime) {
@@ -34,7 +34,7 @@ macro_rules! has_status {
     };
 }
 
-/// What a strategy does about a generation that counts changes of the spec.
+/// Strategy items for a `metadata.generation` that counts changes of the spec.
 macro_rules! has_generation {
     () => {
         const HAS_GENERATION: bool = true;
@@ -55,7 +55,6 @@ mod custom_format;
 mod custom_resource;
 mod custom_resource_definition;
 mod custom_rules;
-mod custom_values;
 mod daemon_set;
 mod deployment;
 mod devices;
@@ -79,8 +78,8 @@ mod persistent_volume_claim;
 pub(super) mod pod;
 mod pod_disruption_budget;
 mod pod_failure_policy;
-pub(super) mod pod_part;
 mod pod_spec;
+pub(super) mod pod_subresources;
 mod pod_template;
 mod priority_class;
 mod probe;
@@ -91,13 +90,14 @@ mod replication_controller;
 mod resource_quota;
 mod resources;
 mod runtime_class;
+mod schema_validation;
 mod service;
 mod service_account;
+mod simple_kinds;
 mod stateful_set;
 mod status;
-mod status_check;
+mod status_validation;
 mod storage_class;
-mod stored;
 mod volume;
 pub(super) mod warnings;
 
@@ -108,80 +108,76 @@ use podlab_model::apps::StatefulSet;
 use podlab_model::feature_gates::FeatureGates;
 use podlab_model::{Meta, Object, Resource, names, with_kinds};
 
-use super::field::Errors;
+use super::field_errors::Errors;
 use super::status::Status;
 
 pub(super) use metadata::fill_for_create;
 pub(super) use priority_class::SYSTEM_CLASSES;
-pub(super) use service::Ports;
+pub(super) use service::ServiceSpecExt;
 
-/// What is particular to a kind.
+/// The kind-specific behaviour of create and update.
 pub(super) trait Strategy: Resource {
     /// Whether `metadata.generation` counts the changes of its spec.
     const HAS_GENERATION: bool = false;
-    /// Whether an update must name the revision that it is based on.
+    /// Whether an update must specify a resourceVersion.
     const UPDATE_NEEDS_REVISION: bool = false;
 
-    /// Whether an update is compared with what it replaces before it is looked at by itself.
-    const COMPARES_FIRST: bool = false;
+    /// Whether `validate_update` runs before `validate`, which determines the order of errors.
+    const VALIDATES_UPDATE_FIRST: bool = false;
 
-    /// What is wrong with a name, if anything.
-    fn name_faults(name: &str) -> Vec<String> {
+    /// Returns one message per violated naming rule.
+    fn validate_name(name: &str) -> Vec<String> {
         names::dns1123_subdomain(name)
     }
 
-    /// Fills in what was left out.
     fn set_defaults(&mut self) {}
 
-    /// Removes what a client may not set, and sets what it need not.
+    /// Clears the fields that a client may not set, and initialises server-set ones.
     fn prepare_for_create(&mut self, _now: SimTime) {}
 
-    /// Takes over from `old` what a client may not change.
+    /// Copies from `old` the fields that a client may not change.
     fn prepare_for_update(&mut self, _old: &Self) {}
 
-    /// Puts the status of `from` into itself; `from` becomes what was sent, `self` is what is stored.
+    /// Copies the status of the submitted object `from` into `self`, the stored one.
     fn take_status(&mut self, _from: &Self) {}
 
-    /// What is wrong with it.
     fn validate(&self, _errors: &mut Errors) {}
 
-    /// What may not change between `old` and itself.
+    /// Validates the transition from `old`, such as changes to immutable fields.
     fn validate_update(&self, _old: &Self, _errors: &mut Errors) {}
 
-    /// Whether what `metadata.generation` counts is different.
+    /// Whether the change increments `metadata.generation`.
     fn spec_differs(&self, _old: &Self) -> bool {
         false
     }
 }
 
-/// Fills in what was left out.
-pub(super) fn default(object: &mut Object) {
+pub(super) fn apply_defaults(object: &mut Object) {
     metadata::drop_empty(object.meta_mut());
     each!(object, typed => Strategy::set_defaults(Arc::make_mut(typed)));
 }
 
-/// The same for what is to replace `old`. A controller that reports a status sends the spec that it was told, which has its
-/// defaults already; it is not copied with its template to find that out.
-pub(super) fn default_over(object: &mut Object, old: &Object) {
+/// Like `apply_defaults`, but skips a spec shared with `old`. A controller's status update carries the stored, already
+/// defaulted spec, and defaulting it would copy the Pod template.
+pub(super) fn apply_defaults_for_update(object: &mut Object, old: &Object) {
     let shares_spec = match (&*object, old) {
-        (Object::Deployment(one), Object::Deployment(other)) => shared(&one.spec, &other.spec),
-        (Object::ReplicaSet(one), Object::ReplicaSet(other)) => shared(&one.spec, &other.spec),
+        (Object::Deployment(one), Object::Deployment(other)) => is_same_arc(&one.spec, &other.spec),
+        (Object::ReplicaSet(one), Object::ReplicaSet(other)) => is_same_arc(&one.spec, &other.spec),
         _ => false,
     };
     if !shares_spec {
-        default(object);
+        apply_defaults(object);
     } else if metadata::has_empty(object.meta()) {
         metadata::drop_empty(object.meta_mut());
     }
 }
 
-/// Whether both are the same in memory.
-fn shared<T>(one: &Option<Arc<T>>, other: &Option<Arc<T>>) -> bool {
+fn is_same_arc<T>(one: &Option<Arc<T>>, other: &Option<Arc<T>>) -> bool {
     one.as_ref().zip(other.as_ref()).is_some_and(|(one, other)| Arc::ptr_eq(one, other))
 }
 
 /// Drops fields of features that are off, unless `old` has them, and fills in those of features that are on.
-pub(super) fn gate(object: &mut Object, old: Option<&Object>, gates: FeatureGates) {
+pub(super) fn apply_feature_gates(object: &mut Object, old: Option<&Object>, gates: FeatureGates) {
     if let Object::StatefulSet(set) = object {
         let is_used = old.and_then(StatefulSet::of).is_some_and(|old| stateful_set::max_unavailable(old).is_some());
         stateful_set::gate_max_unavailable(set, gates.max_unavailable_stateful_set, is_used);
@@ -198,7 +194,7 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
     each!(object, typed => prepare(typed, now));
 }
 
-/// See [`Strategy::prepare_for_update`]; also counts the generation.
+/// See [`Strategy::prepare_for_update`]; also updates the generation.
 pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
     fn prepare<S: Strategy>(typed: &mut Arc<S>, old: &Object) {
         let Some(old) = S::of(old) else { return };
@@ -213,7 +209,7 @@ pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
     each!(object, typed => prepare(typed, old));
 }
 
-/// Makes `object` what is stored (`old`) with the status that was sent; labels, annotations and finalizers may change too.
+/// Resets `object` to `old`, keeping only the submitted status, labels, annotations and finalizers.
 pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
     fn keep<S: Strategy>(sent: &mut Arc<S>, old: &Object) {
         let Some(old) = S::of(old) else { return };
@@ -232,57 +228,48 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
     each!(object, typed => keep(typed, old));
 }
 
-/// What is stored with the status of `sent`, whose conditions are merged by type.
+/// `old` with the status of `sent`; conditions are merged by type.
 pub(super) fn with_status_of(old: &Object, sent: &Object) -> Object {
     status::merge(old, sent)
 }
 
-/// Checks a new object.
-///
-/// # Errors
-/// 422.
+/// Validates a new object; fails with 422.
 pub(super) fn validate(object: &Object) -> Result<(), Box<Status>> {
     let mut errors = Errors::default();
     each!(object, typed => {
         metadata::validate(&**typed, &mut errors);
         typed.validate(&mut errors);
     });
-    refuse(errors, object)
+    into_result(errors, object)
 }
 
-/// Checks a change.
-///
-/// # Errors
-/// 422.
+/// Validates an update; fails with 422.
 pub(super) fn validate_update(object: &Object, old: &Object) -> Result<(), Box<Status>> {
     let mut errors = Errors::default();
     fn check<S: Strategy>(typed: &Arc<S>, old: &Object, errors: &mut Errors) {
         let old = S::of(old);
-        if !S::COMPARES_FIRST {
+        if !S::VALIDATES_UPDATE_FIRST {
             typed.validate(errors);
         }
         old.into_iter().for_each(|old| typed.validate_update(old, errors));
-        if S::COMPARES_FIRST {
+        if S::VALIDATES_UPDATE_FIRST {
             typed.validate(errors);
         }
     }
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
     each!(object, typed => check(typed, old, &mut errors));
-    refuse(errors, object)
+    into_result(errors, object)
 }
 
-/// Checks a change of status.
-///
-/// # Errors
-/// 422.
+/// Validates a status update; fails with 422.
 pub(super) fn validate_status_update(object: &Object, old: &Object) -> Result<(), Box<Status>> {
     let mut errors = Errors::default();
     metadata::validate_update(object.meta(), old.meta(), &mut errors);
-    status_check::check(object, old, &mut errors);
-    refuse(errors, object)
+    status_validation::validate(object, old, &mut errors);
+    into_result(errors, object)
 }
 
-fn refuse(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
+fn into_result(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
     if errors.is_empty() {
         return Ok(());
     }
@@ -291,7 +278,7 @@ fn refuse(errors: Errors, object: &Object) -> Result<(), Box<Status>> {
     Err(Box::new(errors.into_status(object.kind(), name)))
 }
 
-/// Whether an update of this kind must name the revision that it is based on.
+/// Whether an update of this kind must specify a resourceVersion.
 pub(super) fn update_needs_revision(object: &Object) -> bool {
     fn needs<S: Strategy>(_typed: &Arc<S>) -> bool {
         S::UPDATE_NEEDS_REVISION
@@ -299,7 +286,7 @@ pub(super) fn update_needs_revision(object: &Object) -> bool {
     each!(object, typed => needs(typed))
 }
 
-/// Whether `one` and `other`, which carry the same revision, say the same.
+/// Whether two objects with the same resourceVersion are equal.
 pub(super) fn same_content(one: &Object, other: &Object) -> bool {
     if one.same(other) {
         return true;

@@ -8,11 +8,11 @@ use super::Strategy;
 
 /// The label by which selectors find a namespace by its name.
 const NAME_LABEL: &str = "kubernetes.io/metadata.name";
-/// What keeps a namespace until its contents are gone.
+/// Blocks the removal of a namespace until its contents are deleted.
 const FINALIZER: &str = "kubernetes";
 
 impl Strategy for Namespace {
-    fn name_faults(name: &str) -> Vec<String> {
+    fn validate_name(name: &str) -> Vec<String> {
         names::dns1123_label(name)
     }
 

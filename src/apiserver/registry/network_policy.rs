@@ -2,7 +2,7 @@
 
 use ipnet::IpNet;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
@@ -10,7 +10,7 @@ use podlab_model::networking::{IPAddress, IPBlock, NetworkPolicy, NetworkPolicyP
 
 use podlab_engine::SimTime;
 
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 use super::{Strategy, label_selector};
 
 impl Strategy for NetworkPolicy {
@@ -36,29 +36,29 @@ impl Strategy for NetworkPolicy {
         label_selector::validate(spec.pod_selector.as_ref(), Path::new("spec.podSelector"), errors);
         for (index, rule) in spec.ingress.iter().flatten().enumerate() {
             let field = format!("spec.ingress[{index}]");
-            ports(rule.ports.as_deref(), &field, errors);
-            peers(rule.from.as_deref(), &format!("{field}.from"), errors);
+            validate_ports(rule.ports.as_deref(), &field, errors);
+            validate_peers(rule.from.as_deref(), &format!("{field}.from"), errors);
         }
         for (index, rule) in spec.egress.iter().flatten().enumerate() {
             let field = format!("spec.egress[{index}]");
-            ports(rule.ports.as_deref(), &field, errors);
-            peers(rule.to.as_deref(), &format!("{field}.to"), errors);
+            validate_ports(rule.ports.as_deref(), &field, errors);
+            validate_peers(rule.to.as_deref(), &format!("{field}.to"), errors);
         }
         for (index, type_) in spec.policy_types.iter().flatten().enumerate() {
-            one_of(Some(type_), &["Ingress", "Egress"], format_args!("spec.policyTypes[{index}]"), errors);
+            validate_one_of(Some(type_), &["Ingress", "Egress"], format_args!("spec.policyTypes[{index}]"), errors);
         }
     }
 }
 
-fn ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut Errors) {
+fn validate_ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut Errors) {
     for (index, port) in ports.unwrap_or_default().iter().enumerate() {
         let field = format!("{field}.ports[{index}]");
-        one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], format_args!("{field}.protocol"), errors);
+        validate_one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], format_args!("{field}.protocol"), errors);
         match &port.port {
             Some(IntOrString::Int(number)) => {
-                super::pod_spec::port_number(*number, format_args!("{field}.port"), errors);
+                super::pod_spec::validate_port_number(*number, format_args!("{field}.port"), errors);
                 if port.end_port.is_some_and(|end| end < *number) {
-                    // The API server shows the port that it has to reach.
+                    // Upstream reports the value of `port`, not of `endPort`.
                     let detail = "must be greater than or equal to `port`";
                     errors.invalid(format_args!("{field}.endPort"), *number, detail);
                 }
@@ -80,16 +80,16 @@ fn ports(ports: Option<&[NetworkPolicyPort]>, field: &str, errors: &mut Errors) 
     }
 }
 
-fn peers(peers: Option<&[NetworkPolicyPeer]>, field: &str, errors: &mut Errors) {
+fn validate_peers(peers: Option<&[NetworkPolicyPeer]>, field: &str, errors: &mut Errors) {
     for (index, peer) in peers.unwrap_or_default().iter().enumerate() {
         let field = format!("{field}[{index}]");
-        let place = Path::new(&field);
-        label_selector::validate(peer.pod_selector.as_ref(), place.child("podSelector"), errors);
-        label_selector::validate(peer.namespace_selector.as_ref(), place.child("namespaceSelector"), errors);
+        let path = Path::new(&field);
+        label_selector::validate(peer.pod_selector.as_ref(), path.child("podSelector"), errors);
+        label_selector::validate(peer.namespace_selector.as_ref(), path.child("namespaceSelector"), errors);
         let selects = peer.pod_selector.is_some() || peer.namespace_selector.is_some();
         match &peer.ip_block {
             Some(block) => {
-                ip_block(block, &format!("{field}.ipBlock"), errors);
+                validate_ip_block(block, &format!("{field}.ipBlock"), errors);
                 if selects {
                     errors.forbidden(&field, "may not specify both ipBlock and another peer");
                 }
@@ -100,18 +100,18 @@ fn peers(peers: Option<&[NetworkPolicyPeer]>, field: &str, errors: &mut Errors) 
     }
 }
 
-fn ip_block(block: &IPBlock, field: &str, errors: &mut Errors) {
+fn validate_ip_block(block: &IPBlock, field: &str, errors: &mut Errors) {
     if block.cidr.is_empty() {
         return errors.required(format_args!("{field}.cidr"), "");
     }
-    let Ok(whole) = block.cidr.parse::<IpNet>() else {
+    let Ok(network) = block.cidr.parse::<IpNet>() else {
         return errors.all_invalid(format_args!("{field}.cidr"), &block.cidr, names::cidr(&block.cidr));
     };
     for (index, except) in block.except.iter().flatten().enumerate() {
         let field = format!("{field}.except[{index}]");
         match except.parse::<IpNet>() {
             Err(_) => errors.all_invalid(field, except, names::cidr(except)),
-            Ok(part) if !whole.contains(&part.addr()) || whole.prefix_len() >= part.prefix_len() => {
+            Ok(excluded) if !network.contains(&excluded.addr()) || network.prefix_len() >= excluded.prefix_len() => {
                 errors.invalid(field, except.as_str(), "must be a strict subset of `cidr`");
             }
             Ok(_) => {}

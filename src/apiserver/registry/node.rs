@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{Node, NodeSpec, Taint};
 use podlab_model::names;
 
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form};
 
 impl Strategy for Node {
     fn set_defaults(&mut self) {
-        agree_on_ranges(self.spec.get_or_insert_default());
+        sync_pod_cidrs(self.spec.get_or_insert_default());
         let status = self.status.get_or_insert_default();
         if status.allocatable.is_none() {
             status.allocatable.clone_from(&status.capacity);
         }
-        // Structs of Go, which are written although nobody has said anything yet.
+        // These are non-pointer structs in Go, so they are serialized even when empty.
         status.daemon_endpoints.get_or_insert_default().kubelet_endpoint.get_or_insert_default();
         status.node_info.get_or_insert_default();
     }
@@ -32,7 +32,7 @@ impl Strategy for Node {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        // The API server means the taints of the spec, and says so of the metadata.
+        // Upstream reports errors in `spec.taints` under `metadata.taints`.
         validate_taints(spec.taints.as_deref().unwrap_or_default(), Path::new("metadata.taints"), errors);
         let ranges = match spec.pod_cidrs.as_deref() {
             Some(ranges) if !ranges.is_empty() => ranges,
@@ -57,12 +57,12 @@ impl Strategy for Node {
     }
 }
 
-/// One range is the first of several; where they differ, the one holds. Source: `Convert_v1_NodeSpec_To_core_NodeSpec`.
-fn agree_on_ranges(spec: &mut NodeSpec) {
-    let one = spec.pod_cidr.clone().filter(|range| !range.is_empty());
+/// Keeps `podCIDR` equal to `podCIDRs[0]`; on a conflict `podCIDR` wins. Source: `Convert_v1_NodeSpec_To_core_NodeSpec`.
+fn sync_pod_cidrs(spec: &mut NodeSpec) {
+    let primary = spec.pod_cidr.clone().filter(|range| !range.is_empty());
     let first = spec.pod_cidrs.iter().flatten().next().cloned();
-    match one {
-        Some(one) if first.as_ref() != Some(&one) => spec.pod_cidrs = Some(vec![one]),
+    match primary {
+        Some(primary) if first.as_ref() != Some(&primary) => spec.pod_cidrs = Some(vec![primary]),
         None if first.is_some() => spec.pod_cidr = first,
         _ => {}
     }
@@ -79,7 +79,7 @@ fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
         if taint.effect.is_empty() {
             errors.required(field.child("effect"), "");
         } else {
-            one_of(
+            validate_one_of(
                 Some(&taint.effect),
                 &["NoSchedule", "PreferNoSchedule", "NoExecute"],
                 field.child("effect"),
@@ -87,8 +87,8 @@ fn validate_taints(taints: &[Taint], list: Path<'_>, errors: &mut Errors) {
             );
         }
         if !seen.insert((&taint.key, &taint.effect)) {
-            let shown = internal_form::text("Taint", taint);
-            errors.duplicate_text(field, &format!("{shown}: taints must be unique by key and effect pair"));
+            let rendered = internal_form::to_json("Taint", taint);
+            errors.duplicate_preformatted(field, &format!("{rendered}: taints must be unique by key and effect pair"));
         }
     }
 }

@@ -1,21 +1,20 @@
 //! PersistentVolumes. Source: `pkg/registry/core/persistentvolume/strategy.go`, `validation.ValidatePersistentVolume`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{PersistentVolume, PersistentVolumeSpec, PersistentVolumeStatus};
 use podlab_model::{Quantity, names, time};
 
-use super::pod_spec::{one_of, validate_node_selector};
-use super::volume::no_backsteps;
+use super::pod_spec::{validate_node_selector, validate_one_of};
+use super::volume::validate_no_backsteps;
 use super::{Strategy, internal_form};
 
-/// What a Pod finds of a volume. Source: `supportedVolumeModes`.
+/// Source: `supportedVolumeModes`.
 pub(super) const VOLUME_MODES: [&str; 2] = ["Block", "Filesystem"];
-/// How a volume may be mounted.
 const ACCESS_MODES: [&str; 4] = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
 
-/// Where the data may be, in the order in which the API server looks. Source: `ValidatePersistentVolumeSpec`.
+/// Volume sources, in upstream's validation order. Source: `ValidatePersistentVolumeSpec`.
 const SOURCES: [&str; 22] = [
     "hostPath",
     "gcePersistentDisk",
@@ -73,7 +72,7 @@ impl Strategy for PersistentVolume {
         validate_access_modes(spec.access_modes.as_deref().unwrap_or_default(), "", field.child("accessModes"), errors);
         validate_capacity(spec, field.child("capacity"), errors);
         let policy = spec.persistent_volume_reclaim_policy.as_deref();
-        one_of(policy, &["Delete", "Recycle", "Retain"], "spec.persistentVolumeReclaimPolicy", errors);
+        validate_one_of(policy, &["Delete", "Recycle", "Retain"], "spec.persistentVolumeReclaimPolicy", errors);
         if let Some(affinity) = &spec.node_affinity {
             let field = field.child("nodeAffinity");
             match &affinity.required {
@@ -82,7 +81,7 @@ impl Strategy for PersistentVolume {
             }
         }
         if let Some(path) = &spec.host_path {
-            no_backsteps(&path.path, field.child("hostPath").child("path"), errors);
+            validate_no_backsteps(&path.path, field.child("hostPath").child("path"), errors);
         }
         validate_source(spec, errors);
         if policy == Some("Recycle") && spec.host_path.as_ref().is_some_and(|path| is_root(&path.path)) {
@@ -92,13 +91,13 @@ impl Strategy for PersistentVolume {
         if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
             errors.all_invalid("spec.storageClassName", class, names::dns1123_subdomain(class));
         }
-        one_of(spec.volume_mode.as_deref(), &VOLUME_MODES, "spec.volumeMode", errors);
+        validate_one_of(spec.volume_mode.as_deref(), &VOLUME_MODES, "spec.volumeMode", errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
-        if source(new) != source(old) {
-            let difference = internal_form::difference("PersistentVolumeSource", &source(old), &source(new));
+        if volume_source(new) != volume_source(old) {
+            let difference = internal_form::diff("PersistentVolumeSource", &volume_source(old), &volume_source(new));
             let detail = format!("spec.persistentvolumesource is immutable after creation\n{difference}");
             errors.forbidden("spec.persistentvolumesource", &detail);
         }
@@ -106,23 +105,22 @@ impl Strategy for PersistentVolume {
             errors.invalid("volumeMode", new.volume_mode.clone().unwrap_or_default(), "field is immutable");
         }
         if old.node_affinity.is_some() && new.node_affinity != old.node_affinity {
-            let shown = new.node_affinity.as_ref().map(|one| internal_form::text("VolumeNodeAffinity", one));
+            let rendered = new.node_affinity.as_ref().map(|one| internal_form::to_json("VolumeNodeAffinity", one));
             let detail = "field is immutable, except for updating from beta label to GA";
-            errors.invalid_text("nodeAffinity", shown.as_deref().unwrap_or("null"), detail);
+            errors.invalid_preformatted("nodeAffinity", rendered.as_deref().unwrap_or("null"), detail);
         }
     }
 }
 
-/// What is wrong with the ways in which a volume may be mounted, or a claim asks to mount it.
-pub(super) fn validate_access_modes(modes: &[String], missing: &str, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_access_modes(modes: &[String], required_detail: &str, field: Path<'_>, errors: &mut Errors) {
     if modes.is_empty() {
-        errors.required(field, missing);
+        errors.required(field, required_detail);
     }
     for mode in modes {
-        one_of(Some(mode), &ACCESS_MODES, field, errors);
+        validate_one_of(Some(mode), &ACCESS_MODES, field, errors);
     }
-    let is_for_one = |mode: &String| mode == "ReadWriteOncePod";
-    if modes.iter().any(is_for_one) && !modes.iter().all(is_for_one) {
+    let is_once_pod = |mode: &String| mode == "ReadWriteOncePod";
+    if modes.iter().any(is_once_pod) && !modes.iter().all(is_once_pod) {
         errors.forbidden(field, "may not use ReadWriteOncePod with other access modes");
     }
 }
@@ -143,9 +141,9 @@ fn validate_capacity(spec: &PersistentVolumeSpec, field: Path<'_>, errors: &mut 
     }
 }
 
-/// There is one source, and a local one says on which node it is.
+/// Requires exactly one source, and node affinity for a `local` one.
 fn validate_source(spec: &PersistentVolumeSpec, errors: &mut Errors) {
-    let Ok(serde_json::Value::Object(sources)) = serde_json::to_value(source(spec)) else { return };
+    let Ok(serde_json::Value::Object(sources)) = serde_json::to_value(volume_source(spec)) else { return };
     if sources.is_empty() {
         errors.required("spec", "must specify a volume type");
     }
@@ -163,8 +161,8 @@ fn is_root(path: &str) -> bool {
     path.starts_with('/') && path.split('/').all(|part| matches!(part, "" | "." | ".."))
 }
 
-/// The spec reduced to what says where the data is.
-fn source(spec: &PersistentVolumeSpec) -> PersistentVolumeSpec {
+/// The spec with only its volume source fields.
+fn volume_source(spec: &PersistentVolumeSpec) -> PersistentVolumeSpec {
     PersistentVolumeSpec {
         access_modes: None,
         capacity: None,

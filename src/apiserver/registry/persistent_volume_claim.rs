@@ -1,16 +1,16 @@
 //! PersistentVolumeClaims. Source: `pkg/registry/core/persistentvolumeclaim/strategy.go`, `validation.ValidatePersistentVolumeClaim`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimSpec, PersistentVolumeClaimStatus};
 use podlab_model::{Quantity, names};
 
 use super::persistent_volume::{VOLUME_MODES, validate_access_modes};
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, label_selector};
 
-const FIXED: &str =
+const SPEC_IMMUTABLE: &str =
     "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
 
 impl Strategy for PersistentVolumeClaim {
@@ -43,7 +43,7 @@ impl Strategy for PersistentVolumeClaim {
         let (Some(new), Some(old_spec)) = (&self.spec, &old.spec) else { return };
         let is_bound = self.status.as_ref().is_some_and(|status| status.phase.as_deref() == Some("Bound"));
         let mut masked = new.clone();
-        // A name may be given once.
+        // `volumeName` may be set once.
         if old_spec.volume_name.as_ref().is_none_or(String::is_empty) {
             masked.volume_name.clone_from(&old_spec.volume_name);
         }
@@ -63,8 +63,8 @@ impl Strategy for PersistentVolumeClaim {
             }
         }
         if masked != *old_spec {
-            let difference = internal_form::difference("PersistentVolumeClaimSpec", old_spec, &masked);
-            errors.forbidden("spec", &format!("{FIXED}\n{difference}"));
+            let difference = internal_form::diff("PersistentVolumeClaimSpec", old_spec, &masked);
+            errors.forbidden("spec", &format!("{SPEC_IMMUTABLE}\n{difference}"));
         }
         if shrinks_below_capacity(self, old) {
             errors.forbidden("spec.resources.requests.storage", "field can not be less than status.capacity");
@@ -75,13 +75,13 @@ impl Strategy for PersistentVolumeClaim {
     }
 }
 
-/// What is wrong with the spec of a claim or of a template of claims, at `field`. Source: `ValidatePersistentVolumeClaimSpec`.
+/// Also used for claim templates. Source: `ValidatePersistentVolumeClaimSpec`.
 pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, errors: &mut Errors) {
-    let place = Path::new(field);
-    label_selector::validate(spec.selector.as_ref(), place.child("selector"), errors);
+    let path = Path::new(field);
+    label_selector::validate(spec.selector.as_ref(), path.child("selector"), errors);
     let modes = spec.access_modes.as_deref().unwrap_or_default();
-    validate_access_modes(modes, "at least 1 access mode is required", place.child("accessModes"), errors);
-    match requested(spec) {
+    validate_access_modes(modes, "at least 1 access mode is required", path.child("accessModes"), errors);
+    match requested_storage(spec) {
         None => errors.required(format_args!("{field}.resources[storage]"), ""),
         Some(text) => {
             if Quantity::parse(text).is_ok_and(|quantity| quantity.sign() <= 0) {
@@ -90,19 +90,19 @@ pub(super) fn validate_spec(spec: &PersistentVolumeClaimSpec, field: &str, error
         }
     }
     if let Some(class) = spec.storage_class_name.as_deref().filter(|class| !class.is_empty()) {
-        errors.all_invalid(place.child("storageClassName"), class, names::dns1123_subdomain(class));
+        errors.all_invalid(path.child("storageClassName"), class, names::dns1123_subdomain(class));
     }
-    one_of(spec.volume_mode.as_deref(), &VOLUME_MODES, place.child("volumeMode"), errors);
+    validate_one_of(spec.volume_mode.as_deref(), &VOLUME_MODES, path.child("volumeMode"), errors);
 }
 
-fn requested(spec: &PersistentVolumeClaimSpec) -> Option<&str> {
+fn requested_storage(spec: &PersistentVolumeClaimSpec) -> Option<&str> {
     Some(spec.resources.as_ref()?.requests.as_ref()?.get("storage")?.0.as_str())
 }
 
-/// A claim may ask for less than before after a growth that failed, but not for less than it has.
+/// After a failed expansion the request may be lowered, but it must stay above the current capacity.
 fn shrinks_below_capacity(new: &PersistentVolumeClaim, old: &PersistentVolumeClaim) -> bool {
-    let asked = |claim: &PersistentVolumeClaim| Quantity::parse(requested(claim.spec.as_ref()?)?).ok();
+    let request_of = |claim: &PersistentVolumeClaim| Quantity::parse(requested_storage(claim.spec.as_ref()?)?).ok();
     let capacity = old.status.as_ref().and_then(|status| status.capacity.as_ref()?.get("storage"));
     let capacity = capacity.and_then(|amount| Quantity::parse(&amount.0).ok());
-    matches!((asked(new), asked(old), capacity), (Some(new), Some(old), Some(has)) if new < old && new <= has)
+    matches!((request_of(new), request_of(old), capacity), (Some(new), Some(old), Some(has)) if new < old && new <= has)
 }

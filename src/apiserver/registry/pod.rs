@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::core::{
@@ -12,7 +12,7 @@ use podlab_model::core::{
 };
 use podlab_model::{Pod, time};
 
-use super::{Strategy, internal_form, pod_part, pod_spec, qos, resources};
+use super::{Strategy, internal_form, pod_spec, pod_subresources, qos, resources};
 
 const UPDATE_FORBIDDEN: &str = "pod updates may not change fields other than `spec.containers[*].image`,\
     `spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),\
@@ -26,10 +26,10 @@ impl Strategy for Pod {
         for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
             resources::default_requests(container);
         }
-        pod_spec::default(spec);
-        spec.ephemeral_containers.iter_mut().flatten().for_each(pod_part::default);
+        pod_spec::set_defaults(spec);
+        spec.ephemeral_containers.iter_mut().flatten().for_each(pod_subresources::default_ephemeral_container);
         spec.enable_service_links.get_or_insert(true);
-        agree_on_addresses(&mut self.status);
+        sync_pod_ips(&mut self.status);
     }
 
     fn prepare_for_create(&mut self, now: SimTime) {
@@ -37,7 +37,7 @@ impl Strategy for Pod {
         let qos_class = Some(qos::class_of(&self.spec).to_owned());
         let mut status = PodStatus { phase: Some("Pending".into()), qos_class, ..PodStatus::default() };
         if self.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
-            status.conditions = Some(vec![gated(now)]);
+            status.conditions = Some(vec![scheduling_gated_condition(now)]);
         }
         self.status = Arc::new(status);
     }
@@ -51,12 +51,12 @@ impl Strategy for Pod {
     }
 
     fn validate(&self, errors: &mut Errors) {
-        // What is the Pod's own is copied into the spec only if it may be wrong: the token volume's name was made here.
-        let whole = self.node().map(|_| self.whole_spec());
+        // Per-Pod fields are merged into the shared spec only if there is a node name to validate; the token volume's name is
+        // server-generated.
+        let whole = self.node().map(|_| self.full_spec());
         let spec = whole.as_deref().unwrap_or(&self.spec);
         pod_spec::validate(spec, Path::new("spec"), true, errors);
-        pod_spec::only_for_pods(spec, errors);
-        // Nobody is bound while a gate is closed.
+        pod_spec::validate_pod_only(spec, errors);
         let is_gated = spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty());
         if is_gated && spec.node_name.as_ref().is_some_and(|name| !name.is_empty()) {
             errors.forbidden("spec.nodeName", "cannot be set until all schedulingGates have been cleared");
@@ -64,18 +64,18 @@ impl Strategy for Pod {
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        if !same_spec(self, old) {
-            validate_spec_update(&self.whole_spec(), &old.whole_spec(), errors);
+        if !shares_spec(self, old) {
+            validate_spec_update(&self.full_spec(), &old.full_spec(), errors);
         }
     }
 
     fn spec_differs(&self, old: &Self) -> bool {
-        !same_spec(self, old) && self.whole_spec() != old.whole_spec()
+        !shares_spec(self, old) && self.full_spec() != old.full_spec()
     }
 }
 
-/// One address is the first of several; where they differ, the one holds. Source: `Convert_v1_PodStatus_To_core_PodStatus`.
-fn agree_on_addresses(status: &mut Arc<PodStatus>) {
+/// Keeps `podIP` equal to `podIPs[0]`; on a conflict `podIP` wins. Source: `Convert_v1_PodStatus_To_core_PodStatus`.
+fn sync_pod_ips(status: &mut Arc<PodStatus>) {
     let one = status.pod_ip.as_deref().filter(|ip| !ip.is_empty());
     let first = status.pod_ips.iter().flatten().next().map(|one| one.ip.as_str());
     match (one, first) {
@@ -91,21 +91,19 @@ fn agree_on_addresses(status: &mut Arc<PodStatus>) {
     }
 }
 
-/// Whether two Pods say the same; parts that they share need no look.
+/// Equality that skips the comparison of shared `Arc`s.
 pub(crate) fn same_content(one: &Pod, other: &Pod) -> bool {
     one.metadata == other.metadata
         && (Arc::ptr_eq(&one.status, &other.status) || one.status == other.status)
         && (Arc::ptr_eq(&one.spec, &other.spec) || one.spec == other.spec)
-        && one.own() == other.own()
+        && one.per_pod_spec() == other.per_pod_spec()
 }
 
-/// Whether two Pods share their spec.
-fn same_spec(one: &Pod, other: &Pod) -> bool {
-    Arc::ptr_eq(&one.spec, &other.spec) && one.own() == other.own()
+fn shares_spec(one: &Pod, other: &Pod) -> bool {
+    Arc::ptr_eq(&one.spec, &other.spec) && one.per_pod_spec() == other.per_pod_spec()
 }
 
-/// What the server says of a Pod whose scheduling gates hold it back.
-fn gated(now: SimTime) -> PodCondition {
+fn scheduling_gated_condition(now: SimTime) -> PodCondition {
     PodCondition {
         type_: "PodScheduled".into(),
         status: "False".into(),
@@ -142,9 +140,9 @@ fn validate_spec_update(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
         errors.forbidden("spec.tolerations", "existing toleration can not be modified except its tolerationSeconds");
     }
     validate_gates(new, old, errors);
-    let masked = masked(new, old, errors);
+    let masked = mask_mutable_fields(new, old, errors);
     if masked != *old {
-        let difference = internal_form::difference("PodSpec", old, &masked);
+        let difference = internal_form::diff("PodSpec", old, &masked);
         errors.forbidden("spec", &format!("{UPDATE_FORBIDDEN}\n{difference}"));
     }
 }
@@ -164,8 +162,8 @@ fn validate_gates(new: &PodSpec, old: &PodSpec, errors: &mut Errors) {
     }
 }
 
-/// The new spec with everything that may change as it was before.
-fn masked(new: &PodSpec, old: &PodSpec, errors: &mut Errors) -> PodSpec {
+/// `new` with every mutable field reset to its old value.
+fn mask_mutable_fields(new: &PodSpec, old: &PodSpec, errors: &mut Errors) -> PodSpec {
     let mut masked = new.clone();
     for (new, old) in masked.containers.iter_mut().zip(&old.containers) {
         new.image.clone_from(&old.image);
@@ -182,14 +180,14 @@ fn masked(new: &PodSpec, old: &PodSpec, errors: &mut Errors) -> PodSpec {
         masked.termination_grace_period_seconds = old.termination_grace_period_seconds;
     }
     if old.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
-        steer(&mut masked, old, errors);
+        mask_scheduling_directives(&mut masked, old, errors);
     }
     masked
 }
 
-/// Gated Pods may be steered until the last gate is gone, and only to fewer nodes.
+/// While a Pod has scheduling gates, its node selector and node affinity may be narrowed.
 /// Source: `validateNodeSelectorMutation`, `validateNodeAffinityMutation`.
-fn steer(masked: &mut PodSpec, old: &PodSpec, errors: &mut Errors) {
+fn mask_scheduling_directives(masked: &mut PodSpec, old: &PodSpec, errors: &mut Errors) {
     let now = masked.node_selector.clone().unwrap_or_default();
     if !old.node_selector.iter().flatten().all(|(key, value)| now.get(key) == Some(value)) {
         let detail = "only additions to spec.nodeSelector are allowed (no mutations or deletions)";
@@ -198,7 +196,7 @@ fn steer(masked: &mut PodSpec, old: &PodSpec, errors: &mut Errors) {
     masked.node_selector.clone_from(&old.node_selector);
     let nodes_of = |affinity: &Option<Affinity>| affinity.as_ref().and_then(|all| all.node_affinity.clone());
     let (new_nodes, old_nodes) = (nodes_of(&masked.affinity), nodes_of(&old.affinity));
-    narrows(new_nodes.as_ref(), old_nodes.as_ref(), errors);
+    validate_node_affinity_update(new_nodes.as_ref(), old_nodes.as_ref(), errors);
     if let Some(affinity) = &mut masked.affinity {
         affinity.node_affinity = old_nodes;
         if *affinity == Affinity::default() && old.affinity.is_none() {
@@ -209,7 +207,7 @@ fn steer(masked: &mut PodSpec, old: &PodSpec, errors: &mut Errors) {
     }
 }
 
-fn narrows(new: Option<&NodeAffinity>, old: Option<&NodeAffinity>, errors: &mut Errors) {
+fn validate_node_affinity_update(new: Option<&NodeAffinity>, old: Option<&NodeAffinity>, errors: &mut Errors) {
     let terms = |affinity: Option<&NodeAffinity>| {
         let required = affinity.and_then(|one| one.required_during_scheduling_ignored_during_execution.clone());
         required.map(|selector| selector.node_selector_terms).unwrap_or_default()
@@ -218,16 +216,16 @@ fn narrows(new: Option<&NodeAffinity>, old: Option<&NodeAffinity>, errors: &mut 
     let field = "spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
     if !old.is_empty() && old.len() != new.len() {
         let detail = "no additions/deletions to non-empty NodeSelectorTerms list are allowed";
-        let shown = if new.is_empty() { serde_json::Value::Null } else { serde_json::json!(new) };
-        return errors.invalid(field, shown, detail);
+        let reported = if new.is_empty() { serde_json::Value::Null } else { serde_json::json!(new) };
+        return errors.invalid(field, reported, detail);
     }
     for (index, (new, old)) in new.iter().zip(&old).enumerate() {
-        let begins = |new: &Option<Vec<NodeSelectorRequirement>>, old: &Option<Vec<NodeSelectorRequirement>>| {
+        let has_prefix = |new: &Option<Vec<NodeSelectorRequirement>>, old: &Option<Vec<NodeSelectorRequirement>>| {
             new.as_deref().unwrap_or_default().starts_with(old.as_deref().unwrap_or_default())
         };
         let is_empty = old.match_expressions.is_none() && old.match_fields.is_none();
-        let only_adds =
-            begins(&new.match_expressions, &old.match_expressions) && begins(&new.match_fields, &old.match_fields);
+        let only_adds = has_prefix(&new.match_expressions, &old.match_expressions)
+            && has_prefix(&new.match_fields, &old.match_fields);
         if (is_empty && new != old) || !only_adds {
             let detail = "only additions are allowed (no mutations or deletions)";
             errors.invalid(format_args!("{field}[{index}]"), serde_json::json!(new), detail);

@@ -2,14 +2,14 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_engine::SimTime;
 use podlab_model::metav1::IntOrString;
 use podlab_model::policy::{PodDisruptionBudget, PodDisruptionBudgetStatus};
 
-use super::deployment::{amount, share};
-use super::pod_spec::one_of;
+use super::deployment::{int_or_percent_value, validate_int_or_percent};
+use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, label_selector};
 
 impl Strategy for PodDisruptionBudget {
@@ -30,19 +30,26 @@ impl Strategy for PodDisruptionBudget {
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
         if spec.min_available.is_some() && spec.max_unavailable.is_some() {
-            let shown = internal_form::text("PodDisruptionBudgetSpec", spec);
-            errors.invalid_text("spec", &shown, "minAvailable and maxUnavailable cannot be both set");
+            let rendered = internal_form::to_json("PodDisruptionBudgetSpec", spec);
+            errors.invalid_preformatted("spec", &rendered, "minAvailable and maxUnavailable cannot be both set");
         }
         for (name, value) in [("minAvailable", &spec.min_available), ("maxUnavailable", &spec.max_unavailable)] {
             let Some(value) = value else { continue };
             let field = format!("spec.{name}");
-            share(value, &field, errors);
-            if matches!(value, IntOrString::String(_)) && amount(value).is_some_and(|percent| percent > 100) {
+            validate_int_or_percent(value, &field, errors);
+            if matches!(value, IntOrString::String(_))
+                && int_or_percent_value(value).is_some_and(|percent| percent > 100)
+            {
                 errors.invalid(field, json!(value), "must not be greater than 100%");
             }
         }
         label_selector::validate(spec.selector.as_ref(), Path::new("spec.selector"), errors);
         let policies = ["AlwaysAllow", "IfHealthyBudget"];
-        one_of(spec.unhealthy_pod_eviction_policy.as_deref(), &policies, "spec.unhealthyPodEvictionPolicy", errors);
+        validate_one_of(
+            spec.unhealthy_pod_eviction_policy.as_deref(),
+            &policies,
+            "spec.unhealthyPodEvictionPolicy",
+            errors,
+        );
     }
 }

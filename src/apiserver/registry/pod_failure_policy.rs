@@ -1,26 +1,25 @@
-//! What a Job makes of Pods that fail. Source: `pkg/apis/batch/validation/validation.go`, `validatePodFailurePolicy`.
+//! Validation of a Job's `podFailurePolicy`. Source: `pkg/apis/batch/validation/validation.go`, `validatePodFailurePolicy`.
 
 use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::batch::{JobSpec, PodFailurePolicyOnExitCodesRequirement, PodFailurePolicyRule};
 use podlab_model::names;
 
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 const ACTIONS: [&str; 4] = ["Count", "FailIndex", "FailJob", "Ignore"];
 /// Source: `maxPodFailurePolicyRules`, `maxPodFailurePolicyOnExitCodesValues`, `maxPodFailurePolicyOnPodConditionsPatterns`.
 const RULES_MAX: usize = 20;
 const VALUES_MAX: usize = 255;
 
-/// What is wrong with the policy of a Job, if it has one.
 pub(super) fn validate(spec: &JobSpec, field: Path<'_>, errors: &mut Errors) {
     let Some(policy) = &spec.pod_failure_policy else { return };
     let rules = field.child("rules");
-    too_many(policy.rules.len(), RULES_MAX, rules, errors);
+    validate_max_items(policy.rules.len(), RULES_MAX, rules, errors);
     for (index, rule) in policy.rules.iter().enumerate() {
         validate_rule(rule, spec, rules.index(index), errors);
     }
@@ -33,34 +32,36 @@ fn validate_rule(rule: &PodFailurePolicyRule, spec: &JobSpec, field: Path<'_>, e
         "FailIndex" if spec.backoff_limit_per_index.is_none() => {
             errors.invalid(action, "FailIndex", "requires the backoffLimitPerIndex to be set");
         }
-        other => one_of(Some(other), &ACTIONS, action, errors),
+        other => validate_one_of(Some(other), &ACTIONS, action, errors),
     }
     if let Some(codes) = &rule.on_exit_codes {
-        validate_codes(codes, spec, field.child("onExitCodes"), errors);
+        validate_exit_codes(codes, spec, field.child("onExitCodes"), errors);
     }
     let conditions = rule.on_pod_conditions.as_deref().unwrap_or_default();
     let list = field.child("onPodConditions");
     for (index, condition) in conditions.iter().enumerate() {
         let field = list.index(index);
         errors.all_invalid(field.child("type"), &condition.type_, names::label_key(&condition.type_));
-        one_of(condition.status.as_deref(), &["False", "True", "Unknown"], field.child("status"), errors);
+        validate_one_of(condition.status.as_deref(), &["False", "True", "Unknown"], field.child("status"), errors);
     }
     match (&rule.on_exit_codes, conditions.is_empty()) {
         (Some(_), false) => {
-            errors.invalid_as_such(field, "specifying both OnExitCodes and OnPodConditions is not supported");
+            errors.invalid_without_value(field, "specifying both OnExitCodes and OnPodConditions is not supported");
         }
-        (None, true) => errors.invalid_as_such(field, "specifying one of OnExitCodes and OnPodConditions is required"),
+        (None, true) => {
+            errors.invalid_without_value(field, "specifying one of OnExitCodes and OnPodConditions is required")
+        }
         _ => {}
     }
 }
 
-fn validate_codes(
+fn validate_exit_codes(
     codes: &PodFailurePolicyOnExitCodesRequirement,
     spec: &JobSpec,
     field: Path<'_>,
     errors: &mut Errors,
 ) {
-    one_of(Some(&codes.operator), &["In", "NotIn"], field.child("operator"), errors);
+    validate_one_of(Some(&codes.operator), &["In", "NotIn"], field.child("operator"), errors);
     let pod = spec.template.spec.as_ref();
     let mut containers =
         pod.into_iter().flat_map(|pod| pod.containers.iter().chain(pod.init_containers.iter().flatten()));
@@ -74,7 +75,7 @@ fn validate_codes(
     if codes.values.is_empty() {
         errors.invalid(list, json!(codes.values), "at least one value is required");
     }
-    too_many(codes.values.len(), VALUES_MAX, list, errors);
+    validate_max_items(codes.values.len(), VALUES_MAX, list, errors);
     let mut seen = BTreeSet::new();
     for (index, value) in codes.values.iter().enumerate() {
         if codes.operator == "In" && *value == 0 {
@@ -89,7 +90,7 @@ fn validate_codes(
     }
 }
 
-fn too_many(count: usize, max: usize, field: Path<'_>, errors: &mut Errors) {
+fn validate_max_items(count: usize, max: usize, field: Path<'_>, errors: &mut Errors) {
     if count > max {
         let number = |count: usize| i64::try_from(count).unwrap_or(i64::MAX);
         errors.too_many(field, number(count), number(max));

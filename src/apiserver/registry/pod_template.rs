@@ -1,6 +1,6 @@
-//! The Pod template of a workload, and the kind that is nothing else.
+//! Pod templates of workloads, and the PodTemplate kind.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{PodTemplate, PodTemplateSpec};
 use podlab_model::metav1::LabelSelector;
@@ -8,14 +8,13 @@ use podlab_model::selector::{Labels, Selector};
 
 use super::{Strategy, label_selector, pod_spec};
 
-/// Fills in what was left out.
-pub(super) fn default(template: &mut PodTemplateSpec) {
+pub(super) fn set_defaults(template: &mut PodTemplateSpec) {
     if let Some(spec) = &mut template.spec {
-        pod_spec::default(spec);
+        pod_spec::set_defaults(spec);
     }
 }
 
-/// What is wrong with a workload's selector and template, in upstream's order.
+/// Validates a workload's selector and template, in upstream's order.
 pub(super) fn validate(
     workload: &str,
     selector: &LabelSelector,
@@ -26,12 +25,12 @@ pub(super) fn validate(
         && selector.match_expressions.as_ref().is_none_or(Vec::is_empty);
     let before = errors.count();
     label_selector::validate(Some(selector), Path::new("spec.selector"), errors);
-    let is_readable = errors.count() == before;
+    let is_valid = errors.count() == before;
     if empty {
-        errors.invalid("spec.selector", value(selector), format!("empty selector is invalid for {workload}"));
+        errors.invalid("spec.selector", to_json(selector), format!("empty selector is invalid for {workload}"));
     }
-    if !is_readable && workload == "deployment" {
-        return errors.invalid("spec.selector", value(selector), "invalid label selector");
+    if !is_valid && workload == "deployment" {
+        return errors.invalid("spec.selector", to_json(selector), "invalid label selector");
     }
     let Some(template) = template else { return errors.required("spec.template", "") };
     let none = Labels::new();
@@ -41,22 +40,21 @@ pub(super) fn validate(
         errors.invalid("spec.template.metadata.labels", serde_json::to_value(labels).unwrap_or_default(), detail);
     }
     validate_template(template, "spec.template", errors);
-    stays(template, "spec.template", workload, errors);
+    validate_long_running(template, "spec.template", workload, errors);
 }
 
-/// What is wrong with a template at `field`, whoever has it.
 pub(super) fn validate_template(template: &PodTemplateSpec, field: &str, errors: &mut Errors) {
     let none = Labels::new();
     let labels = template.metadata.as_ref().and_then(|meta| meta.labels.as_ref()).unwrap_or(&none);
-    super::metadata::labels(Path::new(field).child("labels"), labels, errors);
+    super::metadata::validate_labels(Path::new(field).child("labels"), labels, errors);
     match &template.spec {
         Some(spec) => pod_spec::validate(spec, Path::new(field).child("spec"), false, errors),
         None => errors.required(format_args!("{field}.spec.containers"), ""),
     }
 }
 
-/// The Pods of most workloads are meant to run for ever.
-pub(super) fn stays(template: &PodTemplateSpec, field: &str, workload: &str, errors: &mut Errors) {
+/// Requires `restartPolicy: Always` and forbids `activeDeadlineSeconds`.
+pub(super) fn validate_long_running(template: &PodTemplateSpec, field: &str, workload: &str, errors: &mut Errors) {
     let Some(spec) = &template.spec else { return };
     if let Some(policy) = spec.restart_policy.as_deref().filter(|policy| matches!(*policy, "OnFailure" | "Never")) {
         errors.unsupported(format_args!("{field}.spec.restartPolicy"), policy, &["Always"]);
@@ -76,7 +74,7 @@ pub(super) fn stays(template: &PodTemplateSpec, field: &str, workload: &str, err
 /// The selector of a workload may not change.
 pub(super) fn validate_selector_update(new: &LabelSelector, old: &LabelSelector, errors: &mut Errors) {
     if new != old {
-        errors.invalid("spec.selector", value(new), "field is immutable");
+        errors.invalid("spec.selector", to_json(new), "field is immutable");
     }
 }
 
@@ -85,7 +83,7 @@ impl Strategy for PodTemplate {
 
     fn set_defaults(&mut self) {
         if let Some(template) = &mut self.template {
-            default(template);
+            set_defaults(template);
         }
     }
 
@@ -98,6 +96,6 @@ impl Strategy for PodTemplate {
     }
 }
 
-fn value(selector: &LabelSelector) -> serde_json::Value {
+fn to_json(selector: &LabelSelector) -> serde_json::Value {
     serde_json::to_value(selector).unwrap_or_default()
 }

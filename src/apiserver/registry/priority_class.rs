@@ -1,15 +1,15 @@
 //! PriorityClasses. Source: `pkg/registry/scheduling/priorityclass/strategy.go`, `pkg/apis/scheduling/{helpers.go,validation}`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_model::Meta;
 use podlab_model::scheduling::PriorityClass;
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
-/// Beyond this, values are the system's own. Source: `HighestUserDefinablePriority`.
+/// Higher values are reserved for system classes. Source: `HighestUserDefinablePriority`.
 const USER_PRIORITY_MAX: i32 = 1_000_000_000;
-/// The classes that the system makes. Source: `SystemPriorityClasses`.
+/// Name, value and description of the built-in classes. Source: `SystemPriorityClasses`.
 pub(crate) const SYSTEM_CLASSES: [(&str, i32, &str); 2] = [
     (
         "system-node-critical",
@@ -50,7 +50,7 @@ impl Strategy for PriorityClass {
             errors.forbidden("value", &detail);
         }
         let policies = ["PreemptLowerPriority", "Never"];
-        one_of(self.preemption_policy.as_deref(), &policies, "preemptionPolicy", errors);
+        validate_one_of(self.preemption_policy.as_deref(), &policies, "preemptionPolicy", errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {

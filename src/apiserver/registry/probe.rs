@@ -1,13 +1,12 @@
-//! Probes and life cycle hooks of a container.
+//! Defaulting and validation of probes and lifecycle hooks.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{Container, ExecAction, GRPCAction, HTTPGetAction, Probe, SleepAction, TCPSocketAction};
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 
-/// Fills in what was left out of a container's probes and hooks.
-pub(super) fn default_all(container: &mut Container) {
+pub(super) fn set_defaults(container: &mut Container) {
     let probes = [&mut container.liveness_probe, &mut container.readiness_probe, &mut container.startup_probe];
     for probe in probes.into_iter().flatten() {
         let number = |value: &mut Option<i32>, default: i32| {
@@ -40,20 +39,20 @@ fn default_http(get: &mut HTTPGetAction) {
     get.scheme.get_or_insert_with(|| "HTTP".into());
 }
 
-/// What is wrong with a container's probes and hooks; `grace` is how long the Pod may take to stop.
+/// `grace` is the Pod's termination grace period in seconds.
 pub(super) fn validate_all(container: &Container, field: Path<'_>, grace: Option<i64>, errors: &mut Errors) {
     if let Some(lifecycle) = &container.lifecycle {
         let field = field.child("lifecycle");
         for (name, hook) in [("postStart", &lifecycle.post_start), ("preStop", &lifecycle.pre_stop)] {
             let Some(hook) = hook else { continue };
-            let actions = Actions {
+            let handler = Handler {
                 exec: hook.exec.as_ref(),
                 http_get: hook.http_get.as_ref(),
                 tcp_socket: hook.tcp_socket.as_ref(),
                 grpc: None,
                 sleep: hook.sleep.as_ref(),
             };
-            validate_actions(&actions, grace, field.child(name), errors);
+            validate_handler(&handler, grace, field.child(name), errors);
         }
     }
     let probes = [
@@ -68,14 +67,14 @@ pub(super) fn validate_all(container: &Container, field: Path<'_>, grace: Option
 }
 
 fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Errors) {
-    let actions = Actions {
+    let handler = Handler {
         exec: probe.exec.as_ref(),
         http_get: probe.http_get.as_ref(),
         tcp_socket: probe.tcp_socket.as_ref(),
         grpc: probe.grpc.as_ref(),
         sleep: None,
     };
-    validate_actions(&actions, None, field, errors);
+    validate_handler(&handler, None, field, errors);
     let numbers = [
         ("initialDelaySeconds", probe.initial_delay_seconds),
         ("timeoutSeconds", probe.timeout_seconds),
@@ -102,8 +101,8 @@ fn validate(probe: &Probe, field: Path<'_>, is_readiness: bool, errors: &mut Err
     }
 }
 
-/// What a probe or a hook may do; one of them.
-struct Actions<'a> {
+/// The action of a probe or hook. Exactly one field must be set.
+struct Handler<'a> {
     exec: Option<&'a ExecAction>,
     http_get: Option<&'a HTTPGetAction>,
     tcp_socket: Option<&'a TCPSocketAction>,
@@ -111,37 +110,37 @@ struct Actions<'a> {
     sleep: Option<&'a SleepAction>,
 }
 
-/// The first action is looked at, every other is one too many. Source: `validateHandler`.
-fn validate_actions(actions: &Actions<'_>, grace: Option<i64>, field: Path<'_>, errors: &mut Errors) {
+/// Validates the first action and forbids any other. Source: `validateHandler`.
+fn validate_handler(handler: &Handler<'_>, grace: Option<i64>, field: Path<'_>, errors: &mut Errors) {
     let given = [
-        ("exec", actions.exec.is_some()),
-        ("httpGet", actions.http_get.is_some()),
-        ("tcpSocket", actions.tcp_socket.is_some()),
-        ("grpc", actions.grpc.is_some()),
-        ("sleep", actions.sleep.is_some()),
+        ("exec", handler.exec.is_some()),
+        ("httpGet", handler.http_get.is_some()),
+        ("tcpSocket", handler.tcp_socket.is_some()),
+        ("grpc", handler.grpc.is_some()),
+        ("sleep", handler.sleep.is_some()),
     ];
     let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
     let Some(first) = given.next() else { return errors.required(field, "must specify a handler type") };
-    let place = field.child(first);
+    let path = field.child(first);
     match first {
-        "exec" if actions.exec.is_some_and(|exec| exec.command.as_ref().is_none_or(Vec::is_empty)) => {
-            errors.required(place.child("command"), "");
+        "exec" if handler.exec.is_some_and(|exec| exec.command.as_ref().is_none_or(Vec::is_empty)) => {
+            errors.required(path.child("command"), "");
         }
-        "httpGet" => actions.http_get.into_iter().for_each(|get| validate_http(get, place, errors)),
+        "httpGet" => handler.http_get.into_iter().for_each(|get| validate_http(get, path, errors)),
         "tcpSocket" => {
-            actions.tcp_socket.into_iter().for_each(|socket| validate_port(&socket.port, place.child("port"), errors));
+            handler.tcp_socket.into_iter().for_each(|socket| validate_port(&socket.port, path.child("port"), errors));
         }
         "grpc" => {
-            actions
+            handler
                 .grpc
                 .into_iter()
-                .for_each(|grpc| super::pod_spec::port_number(grpc.port, place.child("port"), errors));
+                .for_each(|grpc| super::pod_spec::validate_port_number(grpc.port, path.child("port"), errors));
         }
         "sleep" => {
-            let seconds = actions.sleep.map_or(0, |sleep| sleep.seconds);
+            let seconds = handler.sleep.map_or(0, |sleep| sleep.seconds);
             if let Some(grace) = grace.filter(|grace| !(0..=*grace).contains(&seconds)) {
                 let detail = format!("must be non-negative and less than terminationGracePeriodSeconds ({grace})");
-                errors.invalid(place, seconds, detail);
+                errors.invalid(path, seconds, detail);
             }
         }
         _ => {}
@@ -156,7 +155,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
         errors.required(field.child("path"), "");
     }
     validate_port(&get.port, field.child("port"), errors);
-    super::pod_spec::one_of(get.scheme.as_deref(), &["HTTP", "HTTPS"], field.child("scheme"), errors);
+    super::pod_spec::validate_one_of(get.scheme.as_deref(), &["HTTP", "HTTPS"], field.child("scheme"), errors);
     for header in get.http_headers.iter().flatten() {
         errors.all_invalid(field.child("httpHeaders"), &header.name, names::http_header(&header.name));
     }
@@ -164,7 +163,7 @@ fn validate_http(get: &HTTPGetAction, field: Path<'_>, errors: &mut Errors) {
 
 fn validate_port(port: &IntOrString, field: Path<'_>, errors: &mut Errors) {
     match port {
-        IntOrString::Int(number) => super::pod_spec::port_number(*number, field, errors),
+        IntOrString::Int(number) => super::pod_spec::validate_port_number(*number, field, errors),
         IntOrString::String(name) => errors.all_invalid(field, name, names::port_name(name)),
     }
 }

@@ -3,19 +3,18 @@
 use podlab_model::Quantity;
 use podlab_model::core::{Container, PodSpec};
 
-/// The resources that decide.
-const DECISIVE: [&str; 2] = ["cpu", "memory"];
+const QOS_RESOURCES: [&str; 2] = ["cpu", "memory"];
 
 /// `Guaranteed`, `Burstable` or `BestEffort`.
 pub(super) fn class_of(spec: &PodSpec) -> &'static str {
     let all = || spec.containers.iter().chain(spec.init_containers.iter().flatten());
-    if all().all(asks_for_nothing) {
+    if all().all(is_best_effort) {
         return "BestEffort";
     }
     if all().all(is_guaranteed) { "Guaranteed" } else { "Burstable" }
 }
 
-fn amounts(container: &Container, resource: &str) -> (Option<Quantity>, Option<Quantity>) {
+fn request_and_limit(container: &Container, resource: &str) -> (Option<Quantity>, Option<Quantity>) {
     let Some(resources) = &container.resources else { return (None, None) };
     let amount = |map: &Option<std::collections::BTreeMap<String, podlab_model::metav1::WireQuantity>>| {
         let quantity = Quantity::parse(&map.as_ref()?.get(resource)?.0).ok()?;
@@ -24,12 +23,12 @@ fn amounts(container: &Container, resource: &str) -> (Option<Quantity>, Option<Q
     (amount(&resources.requests), amount(&resources.limits))
 }
 
-fn asks_for_nothing(container: &Container) -> bool {
-    DECISIVE.iter().all(|resource| amounts(container, resource) == (None, None))
+fn is_best_effort(container: &Container) -> bool {
+    QOS_RESOURCES.iter().all(|resource| request_and_limit(container, resource) == (None, None))
 }
 
 fn is_guaranteed(container: &Container) -> bool {
-    DECISIVE.iter().all(|resource| match amounts(container, resource) {
+    QOS_RESOURCES.iter().all(|resource| match request_and_limit(container, resource) {
         (Some(request), Some(limit)) => request == limit,
         (None, Some(_)) => true,
         _ => false,

@@ -2,34 +2,33 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::names;
 use podlab_model::rbac::{ClusterRole, ClusterRoleBinding, PolicyRule, Role, RoleBinding, RoleRef, Subject};
 
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 use super::{Strategy, label_selector};
 
-/// The group of roles, users and groups.
-const GROUP: &str = "rbac.authorization.k8s.io";
+const API_GROUP: &str = "rbac.authorization.k8s.io";
 
 impl Strategy for Role {
-    fn name_faults(name: &str) -> Vec<String> {
+    fn validate_name(name: &str) -> Vec<String> {
         names::path_segment_name(name)
     }
 
     fn validate(&self, errors: &mut Errors) {
-        rules(self.rules.as_deref(), true, errors);
+        validate_rules(self.rules.as_deref(), true, errors);
     }
 }
 
 impl Strategy for ClusterRole {
-    fn name_faults(name: &str) -> Vec<String> {
+    fn validate_name(name: &str) -> Vec<String> {
         names::path_segment_name(name)
     }
 
     fn validate(&self, errors: &mut Errors) {
-        rules(self.rules.as_deref(), false, errors);
+        validate_rules(self.rules.as_deref(), false, errors);
         let Some(aggregation) = &self.aggregation_rule else { return };
         let selectors = aggregation.cluster_role_selectors.as_deref().unwrap_or_default();
         let field = "aggregationRule.clusterRoleSelectors";
@@ -48,56 +47,56 @@ impl Strategy for ClusterRole {
 }
 
 impl Strategy for RoleBinding {
-    fn name_faults(name: &str) -> Vec<String> {
+    fn validate_name(name: &str) -> Vec<String> {
         names::path_segment_name(name)
     }
 
     fn set_defaults(&mut self) {
-        default(&mut self.role_ref, self.subjects.as_deref_mut());
+        default_api_groups(&mut self.role_ref, self.subjects.as_deref_mut());
     }
 
     fn validate(&self, errors: &mut Errors) {
-        role_ref(&self.role_ref, &["Role", "ClusterRole"], errors);
-        subjects(self.subjects.as_deref(), true, errors);
+        validate_role_ref(&self.role_ref, &["Role", "ClusterRole"], errors);
+        validate_subjects(self.subjects.as_deref(), true, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        same_role(&self.role_ref, &old.role_ref, errors);
+        validate_role_ref_update(&self.role_ref, &old.role_ref, errors);
     }
 }
 
 impl Strategy for ClusterRoleBinding {
-    fn name_faults(name: &str) -> Vec<String> {
+    fn validate_name(name: &str) -> Vec<String> {
         names::path_segment_name(name)
     }
 
     fn set_defaults(&mut self) {
-        default(&mut self.role_ref, self.subjects.as_deref_mut());
+        default_api_groups(&mut self.role_ref, self.subjects.as_deref_mut());
     }
 
     fn validate(&self, errors: &mut Errors) {
-        role_ref(&self.role_ref, &["ClusterRole"], errors);
-        subjects(self.subjects.as_deref(), false, errors);
+        validate_role_ref(&self.role_ref, &["ClusterRole"], errors);
+        validate_subjects(self.subjects.as_deref(), false, errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
-        same_role(&self.role_ref, &old.role_ref, errors);
+        validate_role_ref_update(&self.role_ref, &old.role_ref, errors);
     }
 }
 
-fn default(role: &mut RoleRef, subjects: Option<&mut [Subject]>) {
+fn default_api_groups(role: &mut RoleRef, subjects: Option<&mut [Subject]>) {
     if role.api_group.as_ref().is_none_or(String::is_empty) {
-        role.api_group = Some(GROUP.into());
+        role.api_group = Some(API_GROUP.into());
     }
     for subject in subjects.into_iter().flatten() {
         let is_unset = subject.api_group.as_ref().is_none_or(String::is_empty);
         if is_unset && matches!(subject.kind.as_str(), "User" | "Group") {
-            subject.api_group = Some(GROUP.into());
+            subject.api_group = Some(API_GROUP.into());
         }
     }
 }
 
-fn rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mut Errors) {
+fn validate_rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mut Errors) {
     let is_empty = |texts: &Option<Vec<String>>| texts.as_ref().is_none_or(Vec::is_empty);
     for (index, rule) in rules.unwrap_or_default().iter().enumerate() {
         let field = |name: &str| format!("rules[{index}].{name}");
@@ -125,9 +124,9 @@ fn rules(rules: Option<&[PolicyRule]>, is_namespaced: bool, errors: &mut Errors)
     }
 }
 
-fn role_ref(role: &RoleRef, kinds: &[&str], errors: &mut Errors) {
-    one_of(role.api_group.as_deref(), &[GROUP], "roleRef.apiGroup", errors);
-    one_of(Some(&role.kind), kinds, "roleRef.kind", errors);
+fn validate_role_ref(role: &RoleRef, kinds: &[&str], errors: &mut Errors) {
+    validate_one_of(role.api_group.as_deref(), &[API_GROUP], "roleRef.apiGroup", errors);
+    validate_one_of(Some(&role.kind), kinds, "roleRef.kind", errors);
     if role.name.is_empty() {
         errors.required("roleRef.name", "");
     } else {
@@ -135,7 +134,7 @@ fn role_ref(role: &RoleRef, kinds: &[&str], errors: &mut Errors) {
     }
 }
 
-fn subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: &mut Errors) {
+fn validate_subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: &mut Errors) {
     for (index, subject) in subjects.unwrap_or_default().iter().enumerate() {
         let field = |name: &str| format!("subjects[{index}].{name}");
         let group = subject.api_group.as_deref().unwrap_or_default();
@@ -147,18 +146,18 @@ fn subjects(subjects: Option<&[Subject]>, is_namespaced: bool, errors: &mut Erro
                 if !subject.name.is_empty() {
                     errors.all_invalid(field("name"), &subject.name, names::dns1123_subdomain(&subject.name));
                 }
-                one_of(Some(group), &[""], field("apiGroup"), errors);
+                validate_one_of(Some(group), &[""], field("apiGroup"), errors);
                 if !is_namespaced && subject.namespace.as_ref().is_none_or(String::is_empty) {
                     errors.required(field("namespace"), "");
                 }
             }
-            "User" | "Group" => one_of(Some(group), &[GROUP], field("apiGroup"), errors),
+            "User" | "Group" => validate_one_of(Some(group), &[API_GROUP], field("apiGroup"), errors),
             other => errors.unsupported(field("kind"), other, &["ServiceAccount", "User", "Group"]),
         }
     }
 }
 
-fn same_role(new: &RoleRef, old: &RoleRef, errors: &mut Errors) {
+fn validate_role_ref_update(new: &RoleRef, old: &RoleRef, errors: &mut Errors) {
     if new != old {
         // The internal type has no JSON names.
         let value = json!({"APIGroup": new.api_group, "Kind": new.kind, "Name": new.name});

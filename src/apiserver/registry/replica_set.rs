@@ -1,10 +1,10 @@
 //! ReplicaSets. Source: `pkg/registry/apps/replicaset/strategy.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apps::{ReplicaSet, ReplicaSetStatus};
 
-use super::deployment::not_negative;
+use super::deployment::validate_non_negative;
 use super::{Strategy, pod_template};
 
 impl Strategy for ReplicaSet {
@@ -14,7 +14,7 @@ impl Strategy for ReplicaSet {
         let spec = self.spec_mut();
         spec.replicas.get_or_insert(1);
         if let Some(template) = &mut spec.template {
-            pod_template::default(template);
+            pod_template::set_defaults(template);
         }
     }
 
@@ -32,8 +32,8 @@ impl Strategy for ReplicaSet {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        not_negative(spec.replicas, "spec.replicas", errors);
-        not_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        validate_non_negative(spec.replicas, "spec.replicas", errors);
+        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
         pod_template::validate("deployment", &spec.selector, spec.template.as_ref(), errors);
     }
 

@@ -2,12 +2,12 @@
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::core::{ReplicationController, ReplicationControllerStatus};
 use podlab_model::selector::Labels;
 
-use super::deployment::not_negative;
+use super::deployment::validate_non_negative;
 use super::{Strategy, pod_template};
 
 impl Strategy for ReplicationController {
@@ -17,8 +17,8 @@ impl Strategy for ReplicationController {
         let spec = self.spec.get_or_insert_default();
         spec.replicas.get_or_insert(1);
         let Some(template) = &mut spec.template else { return };
-        pod_template::default(template);
-        // The labels of the template stand for what is not said.
+        pod_template::set_defaults(template);
+        // The selector and the labels default to the template's labels.
         let Some(labels) = template.metadata.as_ref().and_then(|meta| meta.labels.clone()) else { return };
         if spec.selector.as_ref().is_none_or(Labels::is_empty) {
             spec.selector = Some(labels.clone());
@@ -42,12 +42,12 @@ impl Strategy for ReplicationController {
 
     fn validate(&self, errors: &mut Errors) {
         let Some(spec) = &self.spec else { return };
-        not_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
         let selector = spec.selector.clone().unwrap_or_default();
         if selector.is_empty() {
             errors.required("spec.selector", "");
         }
-        not_negative(spec.replicas, "spec.replicas", errors);
+        validate_non_negative(spec.replicas, "spec.replicas", errors);
         let Some(template) = &spec.template else { return errors.required("spec.template", "") };
         let labels = template.metadata.as_ref().and_then(|meta| meta.labels.clone()).unwrap_or_default();
         if selector.iter().any(|(key, value)| labels.get(key) != Some(value)) {
@@ -55,6 +55,6 @@ impl Strategy for ReplicationController {
             errors.invalid("spec.template.metadata.labels", json!(labels), detail);
         }
         pod_template::validate_template(template, "spec.template", errors);
-        pod_template::stays(template, "spec.template", "ReplicationController", errors);
+        pod_template::validate_long_running(template, "spec.template", "ReplicationController", errors);
     }
 }

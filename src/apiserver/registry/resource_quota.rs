@@ -1,6 +1,6 @@
 //! ResourceQuotas. Source: `pkg/registry/core/resourcequota/strategy.go`, `validation.ValidateResourceQuota`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::core::{ResourceQuota, ResourceQuotaStatus};
 use podlab_model::{Quantity, names};
@@ -8,7 +8,7 @@ use podlab_model::{Quantity, names};
 use super::{Strategy, internal_form};
 
 /// Resources without a prefix that a quota may limit. Source: `standardQuotaResources`, `standardResources`.
-const STANDARD: [&str; 21] = [
+const STANDARD_RESOURCES: [&str; 21] = [
     "cpu",
     "memory",
     "ephemeral-storage",
@@ -53,7 +53,7 @@ impl Strategy for ResourceQuota {
         let hard = self.spec.iter().flat_map(|spec| spec.hard.iter().flatten());
         for (resource, amount) in hard {
             let field = format!("spec.hard[{resource}]");
-            let is_known = STANDARD.contains(&resource.as_str()) || resource.contains('/');
+            let is_known = STANDARD_RESOURCES.contains(&resource.as_str()) || resource.contains('/');
             errors.all_invalid(&field, resource, names::label_key(resource));
             if !is_known {
                 errors.invalid(&field, resource.as_str(), "must be a standard resource type or fully qualified");
@@ -88,24 +88,26 @@ const SCOPES: [&str; 7] = [
     "VolumeAttributesClass",
 ];
 
-/// Resources that a quota may limit for some Pods only. Source: `podComputeQuotaResources`, `podObjectCountQuotaResources`.
-const OF_PODS: [&str; 7] = ["pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
-/// The same for some claims only.
-const OF_CLAIMS: [&str; 2] = ["persistentvolumeclaims", "requests.storage"];
+/// Resources allowed with a Pod scope. Source: `podComputeQuotaResources`, `podObjectCountQuotaResources`.
+const POD_RESOURCES: [&str; 7] =
+    ["pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"];
+/// Resources allowed with the `VolumeAttributesClass` scope.
+const CLAIM_RESOURCES: [&str; 2] = ["persistentvolumeclaims", "requests.storage"];
 
 /// Source: `validateResourceQuotaScopes`, `validateScopedResourceSelectorRequirement`.
 fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
     let Some(spec) = &quota.spec else { return };
     let scopes = spec.scopes.as_deref().unwrap_or_default();
-    let refuses = |scope: &str| {
-        let mut standard = spec.hard.iter().flatten().map(|(name, _)| name.as_str()).filter(|it| STANDARD.contains(it));
-        standard.any(|resource| !is_for(scope, resource))
+    let has_unsupported_resource = |scope: &str| {
+        let mut standard =
+            spec.hard.iter().flatten().map(|(name, _)| name.as_str()).filter(|it| STANDARD_RESOURCES.contains(it));
+        standard.any(|resource| !is_scope_valid_for(scope, resource))
     };
     for scope in scopes {
         if !SCOPES.contains(&scope.as_str()) {
             errors.invalid("spec.scopes", serde_json::json!(scopes), "unsupported scope");
         }
-        if refuses(scope) {
+        if has_unsupported_resource(scope) {
             errors.invalid("spec.scopes", serde_json::json!(scopes), "unsupported scope applied to resource");
         }
     }
@@ -120,9 +122,9 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
         if !SCOPES.contains(&scope) {
             errors.invalid(format_args!("{field}.scopeName"), scope, "unsupported scope");
         }
-        if refuses(scope) {
-            let shown = internal_form::text("ScopeSelector", &spec.scope_selector);
-            errors.invalid_text(field, &shown, "unsupported scope applied to resource");
+        if has_unsupported_resource(scope) {
+            let rendered = internal_form::to_json("ScopeSelector", &spec.scope_selector);
+            errors.invalid_preformatted(field, &rendered, "unsupported scope applied to resource");
         }
         if !["PriorityClass", "VolumeAttributesClass"].contains(&scope)
             && SCOPES.contains(&scope)
@@ -150,14 +152,14 @@ fn validate_scopes(quota: &ResourceQuota, errors: &mut Errors) {
 }
 
 /// Source: `IsResourceQuotaScopeValidForResource`.
-fn is_for(scope: &str, resource: &str) -> bool {
+fn is_scope_valid_for(scope: &str, resource: &str) -> bool {
     match scope {
         "BestEffort" => resource == "pods",
-        "VolumeAttributesClass" => OF_CLAIMS.contains(&resource),
-        _ => OF_PODS.contains(&resource),
+        "VolumeAttributesClass" => CLAIM_RESOURCES.contains(&resource),
+        _ => POD_RESOURCES.contains(&resource),
     }
 }
 
 fn counts_objects(resource: &str) -> bool {
-    resource.starts_with("count/") || STANDARD[10..19].contains(&resource)
+    resource.starts_with("count/") || STANDARD_RESOURCES[10..19].contains(&resource)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::Quantity;
 use podlab_model::core::{Container, ResourceRequirements};
@@ -10,8 +10,8 @@ use podlab_model::metav1::WireQuantity;
 use podlab_model::names;
 
 const HUGE_PAGES: &str = "hugepages-";
-/// Resources without a domain that are none of containers. Source: `standardResources`.
-const STANDARD: [&str; 10] = [
+/// Standard resource names that containers may not use. Source: `standardResources`.
+const NON_CONTAINER_RESOURCES: [&str; 10] = [
     "configmaps",
     "persistentvolumeclaims",
     "pods",
@@ -24,7 +24,7 @@ const STANDARD: [&str; 10] = [
     "storage",
 ];
 
-/// A limit without a request is its request too. Only Pods do this, templates do not.
+/// A missing request defaults to the limit. Applies to Pods, not to templates.
 pub(super) fn default_requests(container: &mut Container) {
     let Some(resources) = &mut container.resources else { return };
     let Some(limits) = resources.limits.as_ref().filter(|limits| !limits.is_empty()) else { return };
@@ -34,7 +34,7 @@ pub(super) fn default_requests(container: &mut Container) {
     }
 }
 
-/// What is wrong with requests and limits at `field`. Source: `validateResourceRequirements`.
+/// Source: `validateResourceRequirements`.
 pub(super) fn validate(resources: Option<&ResourceRequirements>, field: Path<'_>, errors: &mut Errors) {
     let Some(resources) = resources else { return };
     let (limits, requests) = (resources.limits.as_ref(), resources.requests.as_ref());
@@ -51,38 +51,38 @@ pub(super) fn validate(resources: Option<&ResourceRequirements>, field: Path<'_>
             }
             continue;
         };
-        let (Ok(asked), Ok(most)) = (Quantity::parse(&amount.0), Quantity::parse(&limit.0)) else { continue };
-        if asked != most && !may_overcommit {
+        let (Ok(requested), Ok(maximum)) = (Quantity::parse(&amount.0), Quantity::parse(&limit.0)) else { continue };
+        if requested != maximum && !may_overcommit {
             let detail = format!("must be equal to {resource} limit of {}", limit.0);
             errors.invalid(requests_field, amount.0.as_str(), detail);
-        } else if asked > most {
+        } else if requested > maximum {
             let detail = format!("must be less than or equal to {resource} limit of {}", limit.0);
             errors.invalid(requests_field, amount.0.as_str(), detail);
         }
     }
-    let of_any = |wanted: fn(&str) -> bool| {
+    let has_resource = |predicate: fn(&str) -> bool| {
         let mut all = limits.into_iter().chain(requests).flat_map(BTreeMap::keys);
-        all.any(|name| wanted(name))
+        all.any(|name| predicate(name))
     };
-    if of_any(|name| name.starts_with(HUGE_PAGES)) && !of_any(|name| matches!(name, "cpu" | "memory")) {
+    if has_resource(|name| name.starts_with(HUGE_PAGES)) && !has_resource(|name| matches!(name, "cpu" | "memory")) {
         errors.forbidden(field, "HugePages require cpu or memory");
     }
 }
 
-/// Resources that Kubernetes itself knows. Source: `helper.IsNativeResource`.
+/// Source: `helper.IsNativeResource`.
 fn is_native(name: &str) -> bool {
     !name.contains('/') || name.contains("kubernetes.io/")
 }
 
 /// Source: `validateContainerResourceName`, `ValidateResourceQuantityValue`.
 fn validate_amount(resource: &str, amount: &WireQuantity, field: Path<'_>, errors: &mut Errors) {
-    let is_plain = matches!(resource, "cpu" | "memory" | "ephemeral-storage") || resource.starts_with(HUGE_PAGES);
-    if !is_plain {
-        let faults = names::label_key(resource);
-        let is_named = faults.is_empty();
-        errors.all_invalid(field, resource, faults);
-        if is_named && !resource.contains('/') {
-            if !STANDARD.contains(&resource) {
+    let is_standard = matches!(resource, "cpu" | "memory" | "ephemeral-storage") || resource.starts_with(HUGE_PAGES);
+    if !is_standard {
+        let messages = names::label_key(resource);
+        let is_valid_name = messages.is_empty();
+        errors.all_invalid(field, resource, messages);
+        if is_valid_name && !resource.contains('/') {
+            if !NON_CONTAINER_RESOURCES.contains(&resource) {
                 errors.invalid(field, resource, "must be a standard resource type or fully qualified");
             }
             errors.invalid(field, resource, "must be a standard resource for containers");

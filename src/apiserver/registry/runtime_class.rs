@@ -1,6 +1,6 @@
 //! RuntimeClasses. Source: `pkg/apis/node/validation/validation.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::ResourceRequirements;
 use podlab_model::names;

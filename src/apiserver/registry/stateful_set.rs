@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apps::{StatefulSet, StatefulSetSpec, StatefulSetStatus};
 use podlab_model::core::{
@@ -13,18 +13,20 @@ use podlab_model::core::{
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, names};
 
-use super::deployment::{amount, not_more_than_all, not_negative, share};
-use super::pod_spec::one_of;
+use super::deployment::{
+    int_or_percent_value, validate_at_most_100_percent, validate_int_or_percent, validate_non_negative,
+};
+use super::pod_spec::validate_one_of;
 use super::{Strategy, internal_form, persistent_volume_claim, pod_template};
 
-const FIXED: &str = "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', \
+const UPDATE_FORBIDDEN: &str = "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', \
     'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
 
 impl Strategy for StatefulSet {
     has_generation!();
 
-    // Its Pods have names and addresses that begin with it.
-    fn name_faults(name: &str) -> Vec<String> {
+    // The name is the prefix of its Pods' host names.
+    fn validate_name(name: &str) -> Vec<String> {
         names::dns1123_label(name)
     }
 
@@ -40,7 +42,7 @@ impl Strategy for StatefulSet {
         retention.when_scaled.get_or_insert_with(|| "Retain".into());
         spec.replicas.get_or_insert(1);
         spec.revision_history_limit.get_or_insert(10);
-        pod_template::default(&mut spec.template);
+        pod_template::set_defaults(&mut spec.template);
         for claim in spec.volume_claim_templates.iter_mut().flatten() {
             claim.set_defaults();
             claim.status.get_or_insert_default().phase.get_or_insert_with(|| "Pending".into());
@@ -70,61 +72,65 @@ impl Strategy for StatefulSet {
             let kind = strategy.type_.as_deref().unwrap_or_default();
             if !["RollingUpdate", "OnDelete"].contains(&kind) {
                 let detail = "must be 'RollingUpdate' or 'OnDelete'";
-                errors.invalid_text(
+                errors.invalid_preformatted(
                     "spec.updateStrategy",
-                    &internal_form::text("StatefulSetUpdateStrategy", strategy),
+                    &internal_form::to_json("StatefulSetUpdateStrategy", strategy),
                     detail,
                 );
             } else if kind == "OnDelete" && strategy.rolling_update.is_some() {
                 let detail = "only allowed for updateStrategy 'RollingUpdate'";
-                let shown = internal_form::text("RollingUpdateStatefulSetStrategy", &strategy.rolling_update);
-                errors.invalid_text("spec.updateStrategy.rollingUpdate", &shown, detail);
+                let rendered = internal_form::to_json("RollingUpdateStatefulSetStrategy", &strategy.rolling_update);
+                errors.invalid_preformatted("spec.updateStrategy.rollingUpdate", &rendered, detail);
             }
             let partition = strategy.rolling_update.as_ref().and_then(|rolling| rolling.partition);
-            not_negative(partition, "spec.updateStrategy.rollingUpdate.partition", errors);
+            validate_non_negative(partition, "spec.updateStrategy.rollingUpdate.partition", errors);
             if let Some(unavailable) = max_unavailable(self) {
                 let field = "spec.updateStrategy.rollingUpdate.maxUnavailable";
-                share(unavailable, field, errors);
-                if amount(unavailable) == Some(0) {
+                validate_int_or_percent(unavailable, field, errors);
+                if int_or_percent_value(unavailable) == Some(0) {
                     errors.invalid(field, serde_json::json!(unavailable), "cannot be 0");
                 }
-                not_more_than_all(unavailable, field, errors);
+                validate_at_most_100_percent(unavailable, field, errors);
             }
         }
         if let Some(retention) = &spec.persistent_volume_claim_retention_policy {
             let field = "spec.persistentVolumeClaimRetentionPolicy";
             let policies = ["Retain", "Delete"];
-            one_of(retention.when_deleted.as_deref(), &policies, format_args!("{field}.whenDeleted"), errors);
-            one_of(retention.when_scaled.as_deref(), &policies, format_args!("{field}.whenScaled"), errors);
+            validate_one_of(retention.when_deleted.as_deref(), &policies, format_args!("{field}.whenDeleted"), errors);
+            validate_one_of(retention.when_scaled.as_deref(), &policies, format_args!("{field}.whenScaled"), errors);
         }
         for (index, claim) in spec.volume_claim_templates.iter().flatten().enumerate() {
             let field = format!("spec.volumeClaimTemplates[{index}].spec");
             persistent_volume_claim::validate_spec(claim.spec.as_ref().unwrap_or(&no_claim), &field, errors);
         }
-        not_negative(spec.replicas, "spec.replicas", errors);
-        not_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
-        not_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
-        not_negative(spec.ordinals.as_ref().and_then(|ordinals| ordinals.start), "spec.ordinals.start", errors);
+        validate_non_negative(spec.replicas, "spec.replicas", errors);
+        validate_non_negative(spec.min_ready_seconds, "spec.minReadySeconds", errors);
+        validate_non_negative(spec.revision_history_limit, "spec.revisionHistoryLimit", errors);
+        validate_non_negative(
+            spec.ordinals.as_ref().and_then(|ordinals| ordinals.start),
+            "spec.ordinals.start",
+            errors,
+        );
         if let Some(name) = spec.service_name.as_deref().filter(|name| !name.is_empty()) {
             errors.all_invalid("spec.serviceName", name, names::dns1123_label(name));
         }
-        pod_template::validate("statefulset", &spec.selector, Some(&template_as_used(spec)), errors);
+        pod_template::validate("statefulset", &spec.selector, Some(&effective_template(spec)), errors);
     }
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
-        if changeable_of(old, new) != *old {
-            errors.forbidden("spec", FIXED);
+        if mask_mutable_fields(old, new) != *old {
+            errors.forbidden("spec", UPDATE_FORBIDDEN);
         }
     }
 }
 
-/// How many Pods an update may take away at a time.
 pub(super) fn max_unavailable(set: &StatefulSet) -> Option<&IntOrString> {
     set.spec.as_ref()?.update_strategy.as_ref()?.rolling_update.as_ref()?.max_unavailable.as_ref()
 }
 
-/// The field of a feature gate. Source: `dropStatefulSetDisabledFields`, `SetDefaults_StatefulSet`.
+/// Defaults or drops `maxUnavailable` according to its feature gate. Source: `dropStatefulSetDisabledFields`,
+/// `SetDefaults_StatefulSet`.
 pub(super) fn gate_max_unavailable(set: &mut Arc<StatefulSet>, is_on: bool, is_used: bool) {
     if max_unavailable(set).is_some() == is_on || is_used {
         return;
@@ -135,8 +141,8 @@ pub(super) fn gate_max_unavailable(set: &mut Arc<StatefulSet>, is_on: bool, is_u
     }
 }
 
-/// The template with what the controller puts into it: the claims are volumes, its Pods' names their host names.
-fn template_as_used(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
+/// The template with a volume for each claim template, and without `hostname` and `subdomain`, which the controller overwrites.
+fn effective_template(spec: &StatefulSetSpec) -> Cow<'_, PodTemplateSpec> {
     let mut template = Cow::Borrowed(&spec.template);
     let Some(pod) = &spec.template.spec else { return template };
     let claims = spec.volume_claim_templates.as_deref().unwrap_or_default();
@@ -157,8 +163,8 @@ fn volume_of(claim: &PersistentVolumeClaim) -> Volume {
     Volume { name: claim_name, persistent_volume_claim: Some(source), ..Volume::default() }
 }
 
-/// The new spec with what may change taken from the old one.
-fn changeable_of(old: &StatefulSetSpec, new: &StatefulSetSpec) -> StatefulSetSpec {
+/// `new` with every mutable field reset to its old value.
+fn mask_mutable_fields(old: &StatefulSetSpec, new: &StatefulSetSpec) -> StatefulSetSpec {
     StatefulSetSpec {
         replicas: old.replicas,
         ordinals: old.ordinals.clone(),

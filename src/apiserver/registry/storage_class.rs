@@ -1,12 +1,12 @@
 //! StorageClasses. Source: `pkg/apis/storage/v1/defaults.go`, `pkg/apis/storage/validation/validation.go`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::names;
 use podlab_model::storage::StorageClass;
 
 use super::Strategy;
-use super::pod_spec::one_of;
+use super::pod_spec::validate_one_of;
 
 impl Strategy for StorageClass {
     fn set_defaults(&mut self) {
@@ -23,9 +23,9 @@ impl Strategy for StorageClass {
         if self.parameters.iter().flatten().any(|(name, _)| name.is_empty()) {
             errors.invalid("parameters", "", "field can not be empty.");
         }
-        one_of(self.reclaim_policy.as_deref(), &["Delete", "Retain"], "reclaimPolicy", errors);
+        validate_one_of(self.reclaim_policy.as_deref(), &["Delete", "Retain"], "reclaimPolicy", errors);
         let modes = ["Immediate", "WaitForFirstConsumer"];
-        one_of(self.volume_binding_mode.as_deref(), &modes, "volumeBindingMode", errors);
+        validate_one_of(self.volume_binding_mode.as_deref(), &modes, "volumeBindingMode", errors);
         let list = Path::new("allowedTopologies");
         for (index, term) in self.allowed_topologies.iter().flatten().enumerate() {
             let field = list.index(index);

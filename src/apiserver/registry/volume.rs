@@ -1,29 +1,27 @@
-//! Volumes of a Pod, and where its containers mount them.
+//! Defaulting and validation of volumes and volume mounts.
 
 use std::collections::BTreeSet;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{Container, DownwardAPIVolumeFile, KeyToPath, Volume};
 use podlab_model::names;
 
-use super::pod_spec::{environment, one_of};
+use super::pod_spec::{environment, validate_one_of};
 
-/// Mode of the files of a volume: 0644. Source: `SecretVolumeSourceDefaultMode` and its likes.
+/// Source: `SecretVolumeSourceDefaultMode` and its equivalents for other sources.
 const DEFAULT_MODE: i32 = 0o644;
-/// Life of a token when the projection names none. Source: `SetDefaults_ServiceAccountTokenProjection`.
-const TOKEN_EXPIRATION: i64 = 60 * 60;
-/// The shortest life that it may name.
+/// In seconds. Source: `SetDefaults_ServiceAccountTokenProjection`.
+const DEFAULT_TOKEN_EXPIRATION: i64 = 60 * 60;
 const TOKEN_EXPIRATION_MIN: i64 = 10 * 60;
 /// Source: `supportedHostPathTypes`.
 const HOST_PATH_TYPES: [&str; 8] =
     ["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"];
-/// What a file may tell of its Pod. Source: `validVolumeDownwardAPIFieldPathExpressions`.
+/// Source: `validVolumeDownwardAPIFieldPathExpressions`.
 const DOWNWARD_FIELDS: [&str; 5] =
     ["metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid"];
 
-/// Fills in what was left out.
-pub(super) fn default(volume: &mut Volume) {
+pub(super) fn set_defaults(volume: &mut Volume) {
     if !has_source(volume) {
         volume.empty_dir = Some(podlab_model::core::EmptyDirVolumeSource::default());
     }
@@ -44,7 +42,7 @@ pub(super) fn default(volume: &mut Volume) {
         projected.default_mode.get_or_insert(DEFAULT_MODE);
         for source in projected.sources.iter_mut().flatten() {
             if let Some(token) = &mut source.service_account_token {
-                token.expiration_seconds.get_or_insert(TOKEN_EXPIRATION);
+                token.expiration_seconds.get_or_insert(DEFAULT_TOKEN_EXPIRATION);
             }
             if let Some(downward) = &mut source.downward_api {
                 downward.items.iter_mut().flatten().for_each(default_downward);
@@ -59,13 +57,12 @@ fn default_downward(file: &mut DownwardAPIVolumeFile) {
     }
 }
 
-/// Whether a volume says where its contents come from.
 fn has_source(volume: &Volume) -> bool {
-    // A volume without source differs from one that has nothing but its name.
+    // Every field other than the name is a source.
     *volume != Volume { name: volume.name.clone(), ..Volume::default() }
 }
 
-/// What is wrong with volumes at `field`; returns the names of those that are right.
+/// Returns the names of the valid volumes.
 pub(super) fn validate_all<'a>(volumes: &'a [Volume], field: Path<'_>, errors: &mut Errors) -> BTreeSet<&'a str> {
     let mut seen = BTreeSet::new();
     for (index, volume) in volumes.iter().enumerate() {
@@ -87,7 +84,7 @@ pub(super) fn validate_all<'a>(volumes: &'a [Volume], field: Path<'_>, errors: &
     seen
 }
 
-/// What is wrong with where the contents come from. Source: `validateVolumeSource`.
+/// Source: `validateVolumeSource`.
 fn validate_source(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
     let given = [
         ("emptyDir", volume.empty_dir.is_some()),
@@ -104,15 +101,15 @@ fn validate_source(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
     ];
     let mut given = given.into_iter().filter_map(|(name, is_given)| is_given.then_some(name));
     if let Some(first) = given.next() {
-        validate_first(volume, first, field.child(first), errors);
+        validate_source_fields(volume, first, field.child(first), errors);
     }
     for name in given {
         errors.forbidden(field.child(name), "may not specify more than 1 volume type");
     }
 }
 
-fn validate_first(volume: &Volume, name: &str, field: Path<'_>, errors: &mut Errors) {
-    let must = |value: Option<&String>, name: &str, errors: &mut Errors| {
+fn validate_source_fields(volume: &Volume, name: &str, field: Path<'_>, errors: &mut Errors) {
+    let require = |value: Option<&String>, name: &str, errors: &mut Errors| {
         if value.is_none_or(String::is_empty) {
             errors.required(field.child(name), "");
         }
@@ -120,29 +117,29 @@ fn validate_first(volume: &Volume, name: &str, field: Path<'_>, errors: &mut Err
     match name {
         "hostPath" => {
             let Some(source) = &volume.host_path else { return };
-            must(Some(&source.path), "path", errors);
-            no_backsteps(&source.path, field.child("path"), errors);
-            one_of(source.type_.as_deref(), &HOST_PATH_TYPES, field.child("type"), errors);
+            require(Some(&source.path), "path", errors);
+            validate_no_backsteps(&source.path, field.child("path"), errors);
+            validate_one_of(source.type_.as_deref(), &HOST_PATH_TYPES, field.child("type"), errors);
         }
         "secret" => {
             let Some(source) = &volume.secret else { return };
-            must(source.secret_name.as_ref(), "secretName", errors);
+            require(source.secret_name.as_ref(), "secretName", errors);
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
             validate_items(source.items.as_deref(), field.child("items"), errors);
         }
         "configMap" => {
             let Some(source) = &volume.config_map else { return };
-            must(Some(&source.name), "name", errors);
+            require(Some(&source.name), "name", errors);
             validate_mode(source.default_mode, field.child("defaultMode"), errors);
             validate_items(source.items.as_deref(), field.child("items"), errors);
         }
         "persistentVolumeClaim" => {
-            must(volume.persistent_volume_claim.as_ref().map(|claim| &claim.claim_name), "claimName", errors);
+            require(volume.persistent_volume_claim.as_ref().map(|claim| &claim.claim_name), "claimName", errors);
         }
         "nfs" => {
             let Some(source) = &volume.nfs else { return };
-            must(Some(&source.server), "server", errors);
-            must(Some(&source.path), "path", errors);
+            require(Some(&source.server), "server", errors);
+            require(Some(&source.path), "path", errors);
             if !source.path.starts_with('/') {
                 errors.invalid(field.child("path"), source.path.as_str(), "must be an absolute path");
             }
@@ -163,31 +160,31 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
     validate_mode(source.default_mode, field.child("defaultMode"), errors);
     let list = field.child("sources");
     for (index, source) in source.sources.iter().flatten().enumerate() {
-        let place = list.index(index);
+        let item_field = list.index(index);
         let parts = [
             ("secret", source.secret.as_ref().map(|one| (&one.name, one.items.as_deref()))),
             ("configMap", source.config_map.as_ref().map(|one| (&one.name, one.items.as_deref()))),
         ];
         for (part, (name, items)) in parts.iter().filter_map(|(part, one)| Some((part, (*one)?))) {
-            let place = place.child(part);
+            let item_field = item_field.child(part);
             if name.is_empty() {
-                errors.required(place.child("name"), "");
+                errors.required(item_field.child("name"), "");
             }
-            validate_items(items, place.child("items"), errors);
+            validate_items(items, item_field.child("items"), errors);
         }
         if let Some(downward) = &source.downward_api {
-            let place = place.child("downwardAPI");
-            downward.items.iter().flatten().for_each(|file| validate_downward(file, place, errors));
+            let item_field = item_field.child("downwardAPI");
+            downward.items.iter().flatten().for_each(|file| validate_downward(file, item_field, errors));
         }
         if let Some(token) = &source.service_account_token {
-            let seconds = token.expiration_seconds.unwrap_or(TOKEN_EXPIRATION);
+            let seconds = token.expiration_seconds.unwrap_or(DEFAULT_TOKEN_EXPIRATION);
             if seconds < TOKEN_EXPIRATION_MIN {
                 let detail = "may not specify a duration less than 10 minutes";
-                errors.invalid(place.child("serviceAccountToken").child("expirationSeconds"), seconds, detail);
+                errors.invalid(item_field.child("serviceAccountToken").child("expirationSeconds"), seconds, detail);
             }
             match token.path.as_str() {
                 "" => errors.required(field.child("path"), ""),
-                path => stays_inside(path, field.child("path"), errors),
+                path => validate_non_reserved_path(path, field.child("path"), errors),
             }
         }
     }
@@ -198,17 +195,17 @@ fn validate_downward(file: &DownwardAPIVolumeFile, field: Path<'_>, errors: &mut
     if file.path.is_empty() {
         errors.required(field.child("path"), "");
     }
-    stays_inside(&file.path, field.child("path"), errors);
+    validate_non_reserved_path(&file.path, field.child("path"), errors);
     match (&file.field_ref, &file.resource_field_ref) {
         (Some(selector), other) => {
-            environment::validate_field(selector, &DOWNWARD_FIELDS, field.child("fieldRef"), errors);
+            environment::validate_field_ref(selector, &DOWNWARD_FIELDS, field.child("fieldRef"), errors);
             if other.is_some() {
                 let detail = "fieldRef and resourceFieldRef can not be specified simultaneously";
                 errors.invalid(field, "resource", detail);
             }
         }
         (None, Some(selector)) => {
-            environment::validate_resource(selector, true, field.child("resourceFieldRef"), errors);
+            environment::validate_resource_field_ref(selector, true, field.child("resourceFieldRef"), errors);
         }
         (None, None) => errors.required(field, "one of fieldRef and resourceFieldRef is required"),
     }
@@ -224,7 +221,7 @@ fn validate_items(items: Option<&[KeyToPath]>, field: Path<'_>, errors: &mut Err
         if item.path.is_empty() {
             errors.required(field.child("path"), "");
         }
-        stays_inside(&item.path, field.child("path"), errors);
+        validate_non_reserved_path(&item.path, field.child("path"), errors);
         validate_mode(item.mode, field.child("mode"), errors);
     }
 }
@@ -236,55 +233,56 @@ fn validate_mode(mode: Option<i32>, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-/// Paths stay below the volume, and out of what the kubelet keeps there. Source: `ValidateLocalNonReservedPath`.
-fn stays_inside(path: &str, field: Path<'_>, errors: &mut Errors) {
-    descends(path, field, errors);
+/// The path must stay inside the volume and avoid the `..` prefix, which the kubelet reserves. Source:
+/// `ValidateLocalNonReservedPath`.
+fn validate_non_reserved_path(path: &str, field: Path<'_>, errors: &mut Errors) {
+    validate_descending_path(path, field, errors);
     if path.starts_with("..") && !path.starts_with("../") {
         errors.invalid(field, path, "must not start with '..'");
     }
 }
 
 /// Source: `validateLocalDescendingPath`.
-pub(super) fn descends(path: &str, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_descending_path(path: &str, field: Path<'_>, errors: &mut Errors) {
     if path.starts_with('/') {
         errors.invalid(field, path, "must be a relative path");
     }
-    no_backsteps(path, field, errors);
+    validate_no_backsteps(path, field, errors);
 }
 
-pub(super) fn no_backsteps(path: &str, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_no_backsteps(path: &str, field: Path<'_>, errors: &mut Errors) {
     if path.split('/').any(|part| part == "..") {
         errors.invalid(field, path, "must not contain '..'");
     }
 }
 
-/// What is wrong with the mounts of a container, at `field`. Source: `ValidateVolumeMounts`.
+/// Source: `ValidateVolumeMounts`.
 pub(super) fn validate_mounts(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
     let mut seen = BTreeSet::new();
     for (index, mount) in container.volume_mounts.iter().flatten().enumerate() {
-        let place = field.index(index);
+        let item_field = field.index(index);
         if mount.name.is_empty() {
-            errors.required(place.child("name"), "");
+            errors.required(item_field.child("name"), "");
         }
         if !volumes.contains(mount.name.as_str()) {
-            errors.not_found(place.child("name"), &mount.name);
+            errors.not_found(item_field.child("name"), &mount.name);
         }
         if mount.mount_path.is_empty() {
-            errors.required(place.child("mountPath"), "");
+            errors.required(item_field.child("mountPath"), "");
         }
         if !seen.insert(mount.mount_path.as_str()) {
-            errors.invalid(place.child("mountPath"), mount.mount_path.as_str(), "must be unique");
+            errors.invalid(item_field.child("mountPath"), mount.mount_path.as_str(), "must be unique");
         }
         let text = |value: &Option<String>| value.clone().unwrap_or_default();
         let (path, expression) = (text(&mount.sub_path), text(&mount.sub_path_expr));
-        // These are told of the list, not of the mount.
-        descends(&path, field.child("subPath"), errors);
+        // Upstream reports these without the mount's index.
+        validate_descending_path(&path, field.child("subPath"), errors);
         if !expression.is_empty() && !path.is_empty() {
             let detail = "subPathExpr and subPath are mutually exclusive";
-            errors.invalid(place.child("subPathExpr"), expression.as_str(), detail);
+            errors.invalid(item_field.child("subPathExpr"), expression.as_str(), detail);
         }
-        descends(&expression, field.child("subPathExpr"), errors);
+        validate_descending_path(&expression, field.child("subPathExpr"), errors);
         let propagation = ["Bidirectional", "HostToContainer", "None"];
-        one_of(mount.mount_propagation.as_deref(), &propagation, field.child("mountPropagation"), errors);
+        validate_one_of(mount.mount_propagation.as_deref(), &propagation, field.child("mountPropagation"), errors);
     }
 }

@@ -1,4 +1,4 @@
-//! The lease by which Events vanish after an hour. Events that come within a minute share one.
+//! The etcd lease that expires Events after an hour. Events written within a minute share one lease.
 //!
 //! Source: `apiserver/pkg/storage/etcd3/lease_manager.go`.
 
@@ -11,8 +11,8 @@ use super::{ApiServer, etcd_status};
 
 /// `--event-ttl`.
 const EVENT_TTL: SimDuration = SimDuration::from_secs(3600);
-/// So long, and for so many Events, one lease is shared. Source: `lease_manager_config`, `defaultLeaseReuseDurationSeconds`.
-const REUSE: SimDuration = SimDuration::from_secs(60);
+/// Source: `lease_manager_config`, `defaultLeaseReuseDurationSeconds`.
+const REUSE_DURATION: SimDuration = SimDuration::from_secs(60);
 const EVENTS_MAX: u32 = 1000;
 
 /// The lease that new Events are tied to.
@@ -20,16 +20,16 @@ const EVENTS_MAX: u32 = 1000;
 pub(super) struct EventLease {
     pub(super) id: LeaseId,
     reuse_until: SimTime,
-    left: u32,
+    remaining_uses: u32,
     granted: bool,
 }
 
 impl ApiServer {
-    /// Whether there is a lease for one more Event; asks for one otherwise.
-    pub(super) fn has_event_lease(&mut self, ctx: &mut Ctx<'_>) -> bool {
+    /// Counts one more Event against the current lease. If none is usable, requests one and returns false.
+    pub(super) fn try_use_event_lease(&mut self, ctx: &mut Ctx<'_>) -> bool {
         if let Some(lease) = self.event_lease.as_mut().filter(|lease| ctx.now < lease.reuse_until) {
-            if lease.granted && lease.left > 0 {
-                lease.left -= 1;
+            if lease.granted && lease.remaining_uses > 0 {
+                lease.remaining_uses -= 1;
                 return true;
             }
             if !lease.granted {
@@ -37,23 +37,23 @@ impl ApiServer {
             }
         }
         let id = LeaseId(self.random.bits() >> 1);
-        let reuse_until = ctx.now + REUSE;
-        self.event_lease = Some(EventLease { id, reuse_until, left: EVENTS_MAX, granted: false });
-        let request = self.keep_own(Stage::Grant);
+        let reuse_until = ctx.now + REUSE_DURATION;
+        self.event_lease = Some(EventLease { id, reuse_until, remaining_uses: EVENTS_MAX, granted: false });
+        let request = self.suspend_internal(Stage::GrantLease);
         ctx.effects.push(Effect::GrantLease { request, lease: id, ttl: EVENT_TTL });
         false
     }
 
-    /// The lease was granted, or not: the Events that waited for it go on, or are refused.
-    pub(super) fn on_granted(&mut self, error: Option<EtcdError>, ctx: &mut Ctx<'_>) {
+    /// Resumes the Event writes that waited for the lease, or rejects them if the grant failed.
+    pub(super) fn on_lease_granted(&mut self, error: Option<EtcdError>, ctx: &mut Ctx<'_>) {
         match (error, &mut self.event_lease) {
             (None, Some(lease)) => lease.granted = true,
             _ => self.event_lease = None,
         }
-        for pending in self.take_all(|stage| matches!(stage, Stage::Lease)) {
+        for pending in self.take_pending_where(|stage| matches!(stage, Stage::AwaitEventLease)) {
             match error {
-                None => self.begin(pending, ctx),
-                Some(error) => Self::refuse(&pending, etcd_status(error), ctx),
+                None => self.start_write(pending, ctx),
+                Some(error) => Self::reject(&pending, etcd_status(error), ctx),
             }
         }
     }

@@ -1,11 +1,11 @@
-//! The server: takes requests through the stages, waits for etcd, answers, and tells the watches what changed.
+//! The server's state machine: runs requests through the pipeline, waits for etcd, responds, and notifies watches.
 //!
-//! A write is attempted on what the server knows; when that is refused, or etcd says that the object has changed, it is
-//! attempted again on what etcd holds (upstream's `GuaranteedUpdate` with its cached first try).
+//! A write is first attempted on the cached state. If it is rejected, or etcd reports that the object has changed, it is
+//! retried on the live state (upstream's `GuaranteedUpdate` with its cached first try).
 //!
-//! Reading order: this file, `pending`, `read`, `write`, `webhooks`, `collection`, `event_lease`, `timers`.
+//! Reading order: this file, `pending`, `read`, `write`, `webhooks`, `delete_collection`, `event_lease`, `timers`.
 
-mod collection;
+mod delete_collection;
 mod event_lease;
 mod pending;
 mod read;
@@ -17,24 +17,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_engine::{SimTime, Stream};
-use podlab_etcd::{Answer, EtcdError, Event, RequestId, Revision, Store};
+use podlab_etcd::{AdminResponse, EtcdError, Event, RequestId, Revision, Store};
 use podlab_model::feature_gates::FeatureGates;
 
 use super::admission;
 use super::aggregation;
-use super::alike::Alike;
 use super::authentication::{self, Tokens};
 use super::authorization::{self, Attributes, Authorizer, DEFAULT_MODES, Mode};
 use super::custom_resources;
 use super::effect::{Ctx, Effect, Inbound};
+use super::pod_interner::PodInterner;
 use super::request::{CallId, Caller, Credentials, Payload, Subresource, Verb};
 use super::status::{Details, Reason, Status};
 use super::stored::Stored;
 use super::verbs;
-use super::verbs::review::Desk;
+use super::verbs::review::ReviewCtx;
 use super::watch::Watches;
 
-use collection::Collection;
+use delete_collection::CollectionDeletion;
 use event_lease::EventLease;
 use pending::{Pending, Stage};
 use timers::Timer;
@@ -49,25 +49,24 @@ pub struct ApiServer {
     running: bool,
     /// Whether the cache has been filled since the start.
     ready: bool,
-    /// The last revision that the watches were told of. A member of etcd that starts again applies its log anew.
+    /// The last revision sent to watches. A restarted etcd member replays its log, so revisions can repeat.
     applied: Revision,
     pending: BTreeMap<RequestId, Box<Pending>>,
-    /// Those of them that wait for a revision.
-    unfresh: BTreeSet<RequestId>,
+    /// The pending requests in `Stage::AwaitRevision`.
+    awaiting_revision: BTreeSet<RequestId>,
     next_request: u64,
-    /// Deletions of many objects that are not done yet.
-    collections: Vec<Collection>,
+    /// `deletecollection` requests in progress.
+    collections: Vec<CollectionDeletion>,
     next_collection: u64,
     watches: Watches,
     timers: BTreeSet<(SimTime, Timer)>,
     event_lease: Option<EventLease>,
-    /// Where the store was at the last tick of the compactor.
-    compaction: Option<Revision>,
-    /// What states of objects have in common that notes of ownership refer to.
-    alike: Alike,
+    /// The store's revision at the compactor's last tick.
+    next_compaction_revision: Option<Revision>,
+    interner: PodInterner,
     gates: FeatureGates,
-    /// Whether there are webhooks or policies; `None` when that has to be looked up.
-    has_extensions: Option<bool>,
+    /// Whether any admission webhook or policy exists; `None` after invalidation.
+    dynamic_admission_cache: Option<bool>,
 }
 
 impl ApiServer {
@@ -83,48 +82,46 @@ impl ApiServer {
             ready: false,
             applied: Revision::NONE,
             pending: BTreeMap::new(),
-            unfresh: BTreeSet::new(),
+            awaiting_revision: BTreeSet::new(),
             next_request: 0,
             collections: Vec::new(),
             next_collection: 0,
             watches: Watches::default(),
             timers: BTreeSet::new(),
             event_lease: None,
-            compaction: None,
-            alike: Alike::default(),
+            next_compaction_revision: None,
+            interner: PodInterner::default(),
             gates: FeatureGates::default(),
-            has_extensions: None,
+            dynamic_admission_cache: None,
         }
     }
 
-    /// The same with these modes of authorisation (`--authorization-mode`).
+    /// `--authorization-mode`.
     #[must_use]
     pub fn with_modes(mut self, modes: &[Mode]) -> Self {
         self.authorizer = Authorizer::new(modes);
         self
     }
 
-    /// The same with these features on (`--feature-gates`).
+    /// `--feature-gates`.
     #[must_use]
     pub fn with_feature_gates(mut self, gates: FeatureGates) -> Self {
         self.gates = gates;
         self
     }
 
-    /// The same with this key for tokens (`--service-account-signing-key-file`); every server of a cluster has the same.
+    /// `--service-account-signing-key-file`; all servers of a cluster share the key.
     #[must_use]
     pub fn with_signing_key(mut self, key: &[u8]) -> Self {
         self.tokens = Tokens::new(key);
         self
     }
 
-    /// The name it was given.
     #[must_use]
     pub fn name(&self) -> &Arc<str> {
         &self.name
     }
 
-    /// Whether the process runs.
     #[must_use]
     pub fn is_running(&self) -> bool {
         self.running
@@ -136,7 +133,6 @@ impl ApiServer {
         self.running && self.ready
     }
 
-    /// How many watches are open.
     #[must_use]
     pub fn watch_count(&self) -> usize {
         self.watches.len()
@@ -154,8 +150,8 @@ impl ApiServer {
         self.ready = false;
         self.applied = ctx.store.revision();
         self.authorizer.reset(ctx.store);
-        self.has_extensions = None;
-        self.begin_timers(ctx);
+        self.dynamic_admission_cache = None;
+        self.start_timers(ctx);
     }
 
     /// Stops the process: every connection breaks.
@@ -164,140 +160,139 @@ impl ApiServer {
         self.ready = false;
         self.pending.clear();
         self.collections.clear();
-        self.unfresh.clear();
+        self.awaiting_revision.clear();
         self.timers.clear();
         self.event_lease = None;
-        self.compaction = None;
+        self.next_compaction_revision = None;
         self.watches.close_all(ctx.effects);
     }
 
-    /// A request arrives.
     pub fn handle(&mut self, inbound: Inbound, ctx: &mut Ctx<'_>) {
-        let (caller, ticket) = (inbound.caller, inbound.ticket);
-        if let Err(status) = self.accept(inbound, ctx) {
-            ctx.effects.push(Effect::Respond { caller, ticket, outcome: Err(status) });
+        let (caller, call_id) = (inbound.caller, inbound.ticket);
+        if let Err(status) = self.dispatch(inbound, ctx) {
+            ctx.effects.push(Effect::Respond { caller, call_id, outcome: Err(status) });
         }
     }
 
-    /// A caller is gone: its watches end, its requests go on unheard.
+    /// Closes a caller's watches. Its pending requests still run to completion.
     pub fn disconnect(&mut self, caller: Caller) {
         self.watches.disconnect(caller);
     }
 
     /// A caller closes one of its watches.
-    pub fn cancel(&mut self, caller: Caller, ticket: CallId) {
-        self.watches.close(caller, ticket);
+    pub fn cancel(&mut self, caller: Caller, call_id: CallId) {
+        self.watches.close(caller, call_id);
     }
 
-    /// A linearizable read may be made.
+    /// Handles the result of [`Effect::ReadIndex`].
     pub fn on_read_ready(&mut self, id: RequestId, result: Result<Revision, EtcdError>, ctx: &mut Ctx<'_>) {
-        let Some(pending) = self.take(id) else { return };
+        let Some(pending) = self.take_pending(id) else { return };
         match (pending.stage.clone(), result) {
             (Stage::Startup, result) => self.ready |= result.is_ok(),
-            (_, Err(error)) => Self::refuse(&pending, etcd_status(error), ctx),
+            (_, Err(error)) => Self::reject(&pending, etcd_status(error), ctx),
             (Stage::Recheck, Ok(_)) => self.recheck(pending, ctx),
-            (_, Ok(_)) => Self::answer_read(pending, ctx),
+            (_, Ok(_)) => Self::serve_read(pending, ctx),
         }
-        self.end_collections(ctx);
+        self.finish_collection_deletions(ctx);
     }
 
-    /// A compaction or a lease has an outcome.
-    pub fn on_answered(&mut self, id: RequestId, result: Result<Answer, EtcdError>, ctx: &mut Ctx<'_>) {
-        let Some(pending) = self.take(id) else { return };
-        if matches!(pending.stage, Stage::Grant) {
-            self.on_granted(result.err(), ctx);
+    /// Handles the result of [`Effect::GrantLease`] or [`Effect::Compact`].
+    pub fn on_etcd_response(&mut self, id: RequestId, result: Result<AdminResponse, EtcdError>, ctx: &mut Ctx<'_>) {
+        let Some(pending) = self.take_pending(id) else { return };
+        if matches!(pending.stage, Stage::GrantLease) {
+            self.on_lease_granted(result.err(), ctx);
         }
         // A compaction fails when another server was first; there is nothing to do then.
     }
 
-    /// The server's member has applied a revision.
+    /// The server's etcd member has applied a revision.
     pub fn on_applied(&mut self, revision: Revision, events: &[Event<Stored>], ctx: &mut Ctx<'_>) {
         if !self.running || revision <= self.applied {
             return;
         }
         self.applied = revision;
         self.authorizer.on_applied(events);
-        if events.iter().any(|event| admission::is_extension(&event.key)) {
-            self.has_extensions = None;
+        if events.iter().any(|event| admission::is_webhook_or_policy_key(&event.key)) {
+            self.dynamic_admission_cache = None;
         }
         self.watches.fan_out(events, ctx.effects);
-        self.release_fresh(revision, ctx);
+        self.resume_revision_waiters(revision, ctx);
     }
 
-    /// The store was replaced by a snapshot: every watch has to begin anew where it was.
+    /// The store was replaced by a snapshot: all watches are closed, and clients resume from their last revision.
     pub fn on_snapshot(&mut self, ctx: &mut Ctx<'_>) {
         self.watches.close_all(ctx.effects);
-        self.has_extensions = None;
+        self.dynamic_admission_cache = None;
         self.authorizer.reset(ctx.store);
         self.applied = ctx.store.revision();
-        self.release_fresh(self.applied, ctx);
+        self.resume_revision_waiters(self.applied, ctx);
     }
 
-    /// etcd has ended the watches of this server, and the server those of its callers.
+    /// etcd has cancelled the server's watches, so the server closes those of its callers.
     pub fn on_watches_cancelled(&mut self, ctx: &mut Ctx<'_>) {
         self.watches.close_all(ctx.effects);
     }
 
-    /// Finds out who asks, and as whom the request goes on.
-    fn establish_user(&mut self, inbound: &mut Inbound, ctx: &Ctx<'_>) -> Result<(), Box<Status>> {
+    /// Sets `request.user` to the effective user.
+    fn authenticate_and_impersonate(&mut self, inbound: &mut Inbound, ctx: &Ctx<'_>) -> Result<(), Box<Status>> {
         let request = &mut inbound.request;
         if request.user.name.is_empty() {
             let bearer = request.bearer.take();
             let (tokens, store) = (&self.tokens, ctx.store);
             request.user = authentication::authenticate(&request.user, bearer.as_deref(), tokens, store, ctx.now)?;
         }
-        if let Some(wanted) = request.impersonate.take() {
-            let asked = Attributes::of(request, &request.user);
-            request.user = authentication::impersonation::impersonate(&wanted, &asked, &self.authorizer, ctx.store)?;
+        if let Some(target) = request.impersonate.take() {
+            let attrs = Attributes::from_request(request, &request.user);
+            request.user = authentication::impersonation::impersonate(&target, &attrs, &self.authorizer, ctx.store)?;
         }
         Ok(())
     }
 
-    /// Whether something may be asked for, by whoever these credentials tell: a path that is no resource, or a resource about
-    /// which the rest of the request cannot be read. (The user in `asked` does not count.)
+    /// Authenticates and authorises a non-resource request, or a resource request that could not be fully parsed. The user in
+    /// `attrs` is ignored.
     ///
     /// # Errors
     /// 401 and 403.
     pub fn authorize(
         &self,
         credentials: &Credentials,
-        asked: &Attributes<'_>,
+        attrs: &Attributes<'_>,
         store: &Store<Stored>,
         now: SimTime,
     ) -> Result<(), Box<Status>> {
         let bearer = credentials.bearer.as_deref();
         let mut user = authentication::authenticate(&credentials.user, bearer, &self.tokens, store, now)?;
-        if let Some(wanted) = &credentials.impersonate {
-            let asked = Attributes { user: &user, ..*asked };
-            user = authentication::impersonation::impersonate(wanted, &asked, &self.authorizer, store)?;
+        if let Some(target) = &credentials.impersonate {
+            let attrs = Attributes { user: &user, ..*attrs };
+            user = authentication::impersonation::impersonate(target, &attrs, &self.authorizer, store)?;
         }
-        self.authorizer.authorize(&Attributes { user: &user, ..*asked }, store)
+        self.authorizer.authorize(&Attributes { user: &user, ..*attrs }, store)
     }
 
-    /// Answers a question that is not stored.
-    fn review(&self, inbound: Inbound, ctx: &mut Ctx<'_>) {
+    /// Handles a kind that is never stored, such as SubjectAccessReview or TokenReview.
+    fn handle_review(&self, inbound: Inbound, ctx: &mut Ctx<'_>) {
         let mut pending = Pending::new(inbound, ctx.now);
-        let desk = Desk {
+        let review_ctx = ReviewCtx {
             request: &pending.inbound.request,
             authorizer: &self.authorizer,
             tokens: &self.tokens,
             store: ctx.store,
             now: ctx.now,
         };
-        let payload = verbs::review::answer(&desk, &mut pending.warnings);
+        let payload = verbs::review::handle(&review_ctx, &mut pending.warnings);
         Self::respond(pending, payload, ctx);
     }
 
-    /// The stages before etcd.
-    fn accept(&mut self, mut inbound: Inbound, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    /// Authenticates and authorises a request, then routes it by verb.
+    fn dispatch(&mut self, mut inbound: Inbound, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         if !self.running {
             return Err(Box::new(Status::no_connection("connection refused")));
         }
-        self.establish_user(&mut inbound, ctx)?;
-        custom_resources::resolve(&mut inbound.request, ctx.store)?;
+        self.authenticate_and_impersonate(&mut inbound, ctx)?;
+        custom_resources::resolve_kind(&mut inbound.request, ctx.store)?;
         self.authorizer.authorize_request(&inbound.request, ctx.store)?;
-        if let Some(elsewhere) = aggregation::locate(&inbound.request, ctx.store)? {
-            Self::respond(Pending::new(inbound, ctx.now), Ok(elsewhere), ctx);
+        if let Some(backend) = aggregation::route(&inbound.request, ctx.store)? {
+            Self::respond(Pending::new(inbound, ctx.now), Ok(backend), ctx);
             return Ok(());
         }
         check_served(&inbound)?;
@@ -308,7 +303,7 @@ impl ApiServer {
         let (verb, subresource) = (request.verb, request.subresource);
         match (verb, subresource) {
             _ if !request.kind.is_stored() => {
-                self.review(inbound, ctx);
+                self.handle_review(inbound, ctx);
                 Ok(())
             }
             (Verb::Create, Subresource::Token) => {
@@ -318,21 +313,21 @@ impl ApiServer {
             }
             (Verb::Watch, _) => self.watch(inbound, ctx),
             (Verb::Get | Verb::List, _) => self.read(Pending::new(inbound, ctx.now), ctx),
-            (_, part) if part.is_upgraded() && self.is_extended(ctx) => {
-                self.begin(Pending::new(inbound, ctx.now), ctx);
+            (_, part) if part.is_upgraded() && self.has_dynamic_admission(ctx) => {
+                self.start_write(Pending::new(inbound, ctx.now), ctx);
                 Ok(())
             }
             (_, part) if part.is_stream() => self.read(Pending::new(inbound, ctx.now), ctx),
             (Verb::DeleteCollection, _) => self.delete_collection(Pending::new(inbound, ctx.now), ctx),
             _ => {
-                self.begin(Pending::new(inbound, ctx.now), ctx);
+                self.start_write(Pending::new(inbound, ctx.now), ctx);
                 Ok(())
             }
         }
     }
 }
 
-/// Whether the verb and the part of the object exist.
+/// Fails with 404 or 405 if there is no route for the verb, subresource, namespace and name.
 fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
     let request = &inbound.request;
     let subresource = authorization::subresource_name(request.subresource);
@@ -340,8 +335,8 @@ fn check_served(inbound: &Inbound) -> Result<(), Box<Status>> {
     if !subresource.is_empty() && !info.subresources.contains(&subresource) {
         return Err(Box::new(Status::new(404, Reason::NotFound, "the server could not find the requested resource")));
     }
-    let is_nowhere = request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
-    if is_nowhere && request.verb != Verb::Create {
+    let lacks_namespace = request.kind.is_namespaced() && request.namespace.is_empty() && !request.name.is_empty();
+    if lacks_namespace && request.verb != Verb::Create {
         return Err(Box::new(Status::new(404, Reason::NotFound, "the server could not find the requested resource")));
     }
     let needs_name = !matches!(request.verb, Verb::Create | Verb::List | Verb::Watch | Verb::DeleteCollection)
@@ -359,7 +354,7 @@ fn etcd_status(error: EtcdError) -> Box<Status> {
     Box::new(Status::new(500, Reason::Unknown, error.to_string()))
 }
 
-/// The cache is not filled yet.
+/// 429 while the cache is not filled yet.
 fn initializing() -> Box<Status> {
     let mut status = Status::new(429, Reason::TooManyRequests, "storage is (re)initializing");
     status.details = Some(Box::new(Details { retry_after_seconds: Some(1), ..Details::default() }));

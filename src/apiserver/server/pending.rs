@@ -1,4 +1,4 @@
-//! Requests on their way, and what each waits for.
+//! In-flight requests and the stage at which each is waiting.
 
 use std::sync::Arc;
 
@@ -14,34 +14,33 @@ use podlab_etcd::{RequestId, Revision};
 use podlab_model::Kind;
 
 use super::ApiServer;
-use super::collection::CollectionId;
+use super::delete_collection::CollectionId;
 use super::timers::Timer;
 
-/// After this a request is cut off. Source: `--request-timeout`.
+/// Source: `--request-timeout`.
 const REQUEST_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 /// How long a read waits for a revision that the server has not reached yet. Source: `cacher.blockTimeout`.
 const FRESHNESS_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 
-/// A request on its way.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) inbound: Inbound,
     pub(super) stage: Stage,
     /// How often a write was attempted.
     pub(super) attempts: u32,
-    /// How often it waited for something that is about to be created.
-    pub(super) waits: u32,
+    /// How often it was retried while waiting for the `default` ServiceAccount.
+    pub(super) account_retries: u32,
     pub(super) warnings: Vec<Arc<str>>,
     /// Whether its last attempt found nothing under its key.
     pub(super) is_new: bool,
-    /// The cause that its first attempt has written down.
+    /// The cause recorded by the first attempt.
     pub(super) cause: Option<CauseId>,
-    /// What webhooks have been asked, and have said.
+    /// Webhook calls and their results.
     pub(super) calls: Calls,
-    /// Its own chance, so that attempts which differ only in what webhooks have said make of it the same.
+    /// A per-request stream, so that a retry after webhook calls draws the same values.
     pub(super) random: Option<Stream>,
-    /// The deletion of many objects that it is a part of.
-    pub(super) part_of: Option<CollectionId>,
+    /// The `deletecollection` request that this deletion belongs to.
+    pub(super) collection: Option<CollectionId>,
     deadline: SimTime,
 }
 
@@ -52,52 +51,49 @@ pub(super) enum Stage {
     Read,
     /// A linearizable read; then the write is attempted again on what etcd holds.
     Recheck,
-    /// The revision that it asked for.
-    Fresh(Revision),
-    /// The lease of Events.
-    Lease,
-    /// Time, for something that is about to be created.
-    Wait,
-    /// Webhooks: the calls that are not answered, by number, and whether the attempt was made on what etcd holds.
-    Calls {
-        /// Those that are not answered.
-        open: Vec<(u32, Call)>,
-        /// Whether etcd was asked.
+    /// The store to reach the requested revision.
+    AwaitRevision(Revision),
+    /// The Event lease to be granted.
+    AwaitEventLease,
+    /// A retry timer, while the `default` ServiceAccount is missing.
+    Backoff,
+    /// Webhook responses; each call is paired with its number.
+    Webhooks {
+        in_flight: Vec<(u32, Call)>,
+        /// Whether the attempt used the live state rather than the cached one.
         is_live: bool,
     },
-    /// The quota at the front of the write's charges.
-    Charge(Box<Write>),
-    /// The object itself.
+    /// The transaction for the write's first remaining quota charge.
+    ChargeQuota(Box<Write>),
+    /// The transaction that writes the object.
     Store(Box<Write>),
-    /// The cache of a server that starts.
+    /// The initial read of a starting server.
     Startup,
-    /// The lease of Events, as asked for by the server itself.
-    Grant,
-    /// The compaction.
+    /// The server's own request for an Event lease.
+    GrantLease,
     Compaction,
 }
 
 impl Pending {
-    /// A request that has just arrived.
     pub(super) fn new(inbound: Inbound, now: SimTime) -> Self {
         let deadline = now + REQUEST_TIMEOUT;
         Self {
             inbound,
             stage: Stage::Recheck,
             attempts: 0,
-            waits: 0,
+            account_retries: 0,
             warnings: Vec::new(),
             is_new: false,
             cause: None,
             calls: Calls::default(),
             random: None,
-            part_of: None,
+            collection: None,
             deadline,
         }
     }
 
-    /// What the server asks of etcd on its own account.
-    fn own(stage: Stage) -> Self {
+    /// A placeholder for an etcd request that the server makes for itself.
+    fn internal(stage: Stage) -> Self {
         let user = Arc::new(User::new("system:apiserver", &[User::MASTERS]));
         let agent: Arc<str> = "kube-apiserver".into();
         let request = Request::new(&user, &agent, Verb::Get, Kind::Namespace, "");
@@ -108,104 +104,98 @@ impl Pending {
 }
 
 impl ApiServer {
-    /// Keeps a request until etcd answers or its time is over.
-    pub(super) fn keep(&mut self, pending: Pending) -> RequestId {
+    /// Holds a request until it is resumed or times out.
+    pub(super) fn suspend(&mut self, pending: Pending) -> RequestId {
         self.next_request += 1;
         let id = RequestId(self.next_request);
         if pending.deadline != SimTime::MAX {
-            self.timers.insert((pending.deadline, Timer::Deadline(id)));
+            self.timers.insert((pending.deadline, Timer::RequestTimeout(id)));
         }
-        if matches!(pending.stage, Stage::Fresh(_)) {
-            self.unfresh.insert(id);
+        if matches!(pending.stage, Stage::AwaitRevision(_)) {
+            self.awaiting_revision.insert(id);
         }
         self.pending.insert(id, Box::new(pending));
         id
     }
 
-    /// Keeps a request of the server itself.
-    pub(super) fn keep_own(&mut self, stage: Stage) -> RequestId {
-        self.keep(Pending::own(stage))
+    /// Registers an etcd request that the server makes for itself.
+    pub(super) fn suspend_internal(&mut self, stage: Stage) -> RequestId {
+        self.suspend(Pending::internal(stage))
     }
 
-    /// Takes a request up again.
-    pub(super) fn take(&mut self, id: RequestId) -> Option<Pending> {
+    pub(super) fn take_pending(&mut self, id: RequestId) -> Option<Pending> {
         let pending = *self.pending.remove(&id)?;
-        self.timers.remove(&(pending.deadline, Timer::Deadline(id)));
-        self.unfresh.remove(&id);
+        self.timers.remove(&(pending.deadline, Timer::RequestTimeout(id)));
+        self.awaiting_revision.remove(&id);
         Some(pending)
     }
 
-    /// The requests that wait for something.
-    pub(super) fn take_all(&mut self, waits: impl Fn(&Stage) -> bool) -> Vec<Pending> {
-        let ids: Vec<_> = self.pending.iter().filter(|(_, one)| waits(&one.stage)).map(|(id, _)| *id).collect();
-        ids.into_iter().filter_map(|id| self.take(id)).collect()
+    pub(super) fn take_pending_where(&mut self, predicate: impl Fn(&Stage) -> bool) -> Vec<Pending> {
+        let ids: Vec<_> = self.pending.iter().filter(|(_, one)| predicate(&one.stage)).map(|(id, _)| *id).collect();
+        ids.into_iter().filter_map(|id| self.take_pending(id)).collect()
     }
 
     /// Waits for a linearizable read.
     pub(super) fn wait_for_read(&mut self, mut pending: Pending, stage: Stage, ctx: &mut Ctx<'_>) {
         pending.stage = stage;
-        let request = self.keep(pending);
+        let request = self.suspend(pending);
         ctx.effects.push(Effect::ReadIndex { request });
     }
 
-    /// Waits for a revision.
     pub(super) fn wait_for_revision(&mut self, mut pending: Pending, wanted: Revision, ctx: &Ctx<'_>) {
-        pending.stage = Stage::Fresh(wanted);
+        pending.stage = Stage::AwaitRevision(wanted);
         pending.deadline = ctx.now + FRESHNESS_TIMEOUT;
-        self.keep(pending);
+        self.suspend(pending);
     }
 
-    /// The time of a request is over.
-    pub(super) fn expire(&mut self, id: RequestId, ctx: &mut Ctx<'_>) {
-        let Some(pending) = self.take(id) else { return };
+    pub(super) fn time_out(&mut self, id: RequestId, ctx: &mut Ctx<'_>) {
+        let Some(pending) = self.take_pending(id) else { return };
         let status = match pending.stage {
-            Stage::Fresh(wanted) => too_large(wanted, ctx.store.revision()),
+            Stage::AwaitRevision(wanted) => revision_too_large(wanted, ctx.store.revision()),
             _ => Status::new(504, Reason::Timeout, "Timeout: request did not complete within the allotted timeout"),
         };
-        Self::refuse(&pending, Box::new(status), ctx);
+        Self::reject(&pending, Box::new(status), ctx);
     }
 
-    /// Answers the reads that waited for a revision.
-    pub(super) fn release_fresh(&mut self, revision: Revision, ctx: &mut Ctx<'_>) {
-        if self.unfresh.is_empty() {
+    /// Resumes the reads and watches that waited for `revision` or an earlier one.
+    pub(super) fn resume_revision_waiters(&mut self, revision: Revision, ctx: &mut Ctx<'_>) {
+        if self.awaiting_revision.is_empty() {
             return;
         }
-        let reached = |stage: &Stage| matches!(stage, Stage::Fresh(wanted) if *wanted <= revision);
-        for pending in self.take_all(reached) {
-            self.answer_fresh(pending, ctx);
+        let reached = |stage: &Stage| matches!(stage, Stage::AwaitRevision(wanted) if *wanted <= revision);
+        for pending in self.take_pending_where(reached) {
+            self.on_revision_reached(pending, ctx);
         }
     }
 
-    /// Answers a request.
     pub(super) fn respond(pending: Pending, payload: Result<Payload, Box<Status>>, ctx: &mut Ctx<'_>) {
-        let Inbound { caller, ticket, ref request, .. } = pending.inbound;
+        let Inbound { caller, ticket: call_id, ref request, .. } = pending.inbound;
         if caller != Caller::NOBODY {
             let kind = request.kind;
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
             let outcome = payload.map(|mut payload| {
-                custom_resources::show(&mut payload, kind);
+                custom_resources::convert_payload(&mut payload, kind);
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
                 let warnings = deprecated.into_iter().chain(pending.warnings).collect();
                 Response { payload, warnings, is_new }
             });
-            ctx.effects.push(Effect::Respond { caller, ticket, outcome });
+            ctx.effects.push(Effect::Respond { caller, call_id, outcome });
         }
     }
 
-    /// Refuses a request.
-    pub(super) fn refuse(pending: &Pending, mut status: Box<Status>, ctx: &mut Ctx<'_>) {
+    pub(super) fn reject(pending: &Pending, mut status: Box<Status>, ctx: &mut Ctx<'_>) {
         let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
-        let Inbound { caller, ticket, .. } = pending.inbound;
+        let Inbound { caller, ticket: call_id, .. } = pending.inbound;
         if caller != Caller::NOBODY {
-            ctx.effects.push(Effect::Respond { caller, ticket, outcome: Err(status) });
+            ctx.effects.push(Effect::Respond { caller, call_id, outcome: Err(status) });
         }
     }
 }
 
-/// The server has not come as far as a request wants. Source: `storage.NewTooLargeResourceVersionError`.
-fn too_large(wanted: Revision, current: Revision) -> Status {
+/// Source: `storage.NewTooLargeResourceVersionError`.
+fn revision_too_large(wanted: Revision, current: Revision) -> Status {
     let message = format!("Timeout: Too large resource version: {wanted}, current: {current}");
     let mut status = Status::new(504, Reason::Timeout, message);
     let cause = FieldCause {

@@ -1,4 +1,4 @@
-//! Get, list and watch.
+//! The read path: get, list and watch.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use crate::request::{Payload, Response, Verb};
 use crate::selection::Selection;
 use crate::status::{Reason, Status};
 use crate::verbs::{self, list};
-use crate::watch::{self, Opening};
+use crate::watch::{self, NewWatch};
 use podlab_engine::SimDuration;
 use podlab_etcd::Revision;
 
@@ -16,56 +16,54 @@ use super::pending::{Pending, Stage};
 use super::timers::Timer;
 use super::{ApiServer, initializing};
 
-/// The shortest life of a watch; it ends at random up to twice that. Source: `--min-request-timeout`.
+/// A watch times out at random between this and twice this. Source: `--min-request-timeout`.
 const WATCH_TIMEOUT: SimDuration = SimDuration::from_secs(1800);
 
-/// How a watch begins.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Beginning {
-    /// With everything that there is.
-    Present,
-    /// With what happened after a revision.
+enum WatchStart {
+    /// An `Added` event for each existing object.
+    InitialEvents,
+    /// Replay the changes after this revision.
     After(Revision),
-    /// With what happens from now on.
+    /// Only future changes.
     Now,
 }
 
 impl ApiServer {
-    /// Get and list: from the cache if an old state will do, otherwise after etcd has told what the latest is.
+    /// Serves a get or list from the cache if it names a resourceVersion, otherwise after a linearizable read.
     pub(super) fn read(&mut self, pending: Pending, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         let request = &pending.inbound.request;
         if request.verb == Verb::List {
             list::check_options(request.verb, &request.options)?;
         }
-        let pages = request.options.continue_token.is_some();
-        match request.options.resource_version.filter(|_| !pages) {
+        let is_continuation = request.options.continue_token.is_some();
+        match request.options.resource_version.filter(|_| !is_continuation) {
             None => self.wait_for_read(pending, Stage::Read, ctx),
             Some(_) if !self.ready => return Err(initializing()),
             Some(wanted) if wanted > ctx.store.revision().0 => {
                 self.wait_for_revision(pending, Revision(wanted), ctx);
             }
-            Some(_) => Self::answer_read(pending, ctx),
+            Some(_) => Self::serve_read(pending, ctx),
         }
         Ok(())
     }
 
-    pub(super) fn answer_read(pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn serve_read(pending: Pending, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
         let payload = match (request.verb, request.subresource) {
-            (_, part) if part.is_stream() => verbs::proxy::locate(request, ctx.store),
+            (_, subresource) if subresource.is_stream() => verbs::proxy::locate(request, ctx.store),
             (Verb::List, _) => list::read(request, ctx.store).map(Payload::List),
             _ => verbs::get::read(request, ctx.store),
         };
         Self::respond(pending, payload, ctx);
     }
 
-    /// A revision that a request waited for is reached.
-    pub(super) fn answer_fresh(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_revision_reached(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
         if pending.inbound.request.verb != Verb::Watch {
-            return Self::answer_read(pending, ctx);
+            return Self::serve_read(pending, ctx);
         }
         if let Err(status) = self.watch(pending.inbound.clone(), ctx) {
-            Self::refuse(&pending, status, ctx);
+            Self::reject(&pending, status, ctx);
         }
     }
 
@@ -76,50 +74,51 @@ impl ApiServer {
         }
         let options = &inbound.request.options;
         list::check_options(Verb::Watch, options)?;
-        let now = ctx.store.revision();
+        let current = ctx.store.revision();
         let wanted = Revision(options.resource_version.unwrap_or(0));
-        let begins = match options.send_initial_events {
-            Some(true) if wanted > now => {
+        let start = match options.send_initial_events {
+            Some(true) if wanted > current => {
                 self.wait_for_revision(Pending::new(inbound, ctx.now), wanted, ctx);
                 return Ok(());
             }
-            Some(true) => Beginning::Present,
-            Some(false) if wanted == Revision::NONE => Beginning::Now,
-            None if wanted == Revision::NONE => Beginning::Present,
-            _ => Beginning::After(wanted),
+            Some(true) => WatchStart::InitialEvents,
+            Some(false) if wanted == Revision::NONE => WatchStart::Now,
+            None if wanted == Revision::NONE => WatchStart::InitialEvents,
+            _ => WatchStart::After(wanted),
         };
-        let (caller, ticket, managed_fields) = (inbound.caller, inbound.ticket, options.managed_fields);
-        let selection = Selection::of(&inbound.request)?;
-        let mut events = match begins {
-            Beginning::Present => watch::present(ctx.store, &selection, managed_fields),
-            Beginning::Now => Vec::new(),
-            Beginning::After(wanted) => {
-                let Some(missed) = watch::missed(ctx.store, &selection, wanted, managed_fields) else {
+        let (caller, call_id, managed_fields) = (inbound.caller, inbound.ticket, options.managed_fields);
+        let selection = Selection::from_request(&inbound.request)?;
+        let mut events = match start {
+            WatchStart::InitialEvents => watch::initial_events(ctx.store, &selection, managed_fields),
+            WatchStart::Now => Vec::new(),
+            WatchStart::After(wanted) => {
+                let Some(missed) = watch::events_since(ctx.store, &selection, wanted, managed_fields) else {
                     let message = format!("too old resource version: {wanted} ({})", ctx.store.compacted());
                     let expired = Box::new(Status::new(410, Reason::Expired, message));
-                    // Once a watch is let in, whatever goes wrong is an event of it. Source: `Cacher.Watch`, `newErrWatcher`.
-                    ctx.effects.push(Effect::Respond { caller, ticket, outcome: Ok(Payload::Watching.into()) });
-                    ctx.effects.push(Effect::WatchClosed { caller, ticket, status: Some(expired) });
+                    // Once a watch is accepted, errors are delivered as watch events. Source: `Cacher.Watch`, `newErrWatcher`.
+                    ctx.effects.push(Effect::Respond { caller, call_id, outcome: Ok(Payload::Watching.into()) });
+                    ctx.effects.push(Effect::WatchClosed { caller, call_id, status: Some(expired) });
                     return Ok(());
                 };
                 missed
             }
         };
-        if begins == Beginning::Present && options.bookmarks {
-            events.push(watch::end_of_present(selection.kind(), now));
+        if start == WatchStart::InitialEvents && options.bookmarks {
+            events.push(watch::initial_events_end(selection.kind(), current));
         }
-        let random = self.random.between(WATCH_TIMEOUT, WATCH_TIMEOUT * 2);
-        let life = options.timeout_seconds.filter(|seconds| *seconds > 0).map_or(random, SimDuration::from_secs);
+        let default_timeout = self.random.between(WATCH_TIMEOUT, WATCH_TIMEOUT * 2);
+        let timeout =
+            options.timeout_seconds.filter(|seconds| *seconds > 0).map_or(default_timeout, SimDuration::from_secs);
         if options.timeout_seconds.is_some() {
-            self.timers.insert((ctx.now + life, Timer::WatchEnd));
+            self.timers.insert((ctx.now + timeout, Timer::WatchTimeout));
         }
-        let (until, bookmarks, seen) = (ctx.now + life, options.bookmarks, wanted.max(now));
-        self.watches.open(Opening { caller, ticket, selection, seen, bookmarks, until, managed_fields });
+        let (until, bookmarks, seen) = (ctx.now + timeout, options.bookmarks, wanted.max(current));
+        self.watches.open(NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields });
         let warnings = deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
         let outcome = Ok(Response { payload: Payload::Watching, warnings, is_new: false });
-        ctx.effects.push(Effect::Respond { caller, ticket, outcome });
+        ctx.effects.push(Effect::Respond { caller, call_id, outcome });
         if !events.is_empty() {
-            ctx.effects.push(Effect::Watch { caller, ticket, events });
+            ctx.effects.push(Effect::Watch { caller, call_id, events });
         }
         Ok(())
     }

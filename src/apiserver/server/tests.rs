@@ -1,4 +1,4 @@
-//! Several servers on one store, and a server whose etcd has lost its quorum.
+//! Tests of several servers on one store, and of a server whose etcd has lost its quorum.
 
 use serde_json::json;
 
@@ -10,8 +10,8 @@ use podlab_engine::{CauseId, Seed, SimTime, Trace};
 use podlab_etcd::{self, Event, Member, MemberId, RequestId, Settings, Store, Txn};
 use podlab_model::{Kind, Meta};
 
-/// Servers whose proposals lie on the table until somebody commits them.
-struct Table {
+/// Servers whose proposals are queued until `commit_all`.
+struct Harness {
     servers: Vec<ApiServer>,
     store: Store<Stored>,
     trace: Trace,
@@ -19,14 +19,14 @@ struct Table {
     outcomes: Vec<(usize, Outcome)>,
 }
 
-impl Table {
-    fn of_two(cluster: &Standalone) -> Self {
+impl Harness {
+    fn with_two_servers(cluster: &Standalone) -> Self {
         let servers = vec![cluster.server().clone(), cluster.server().clone()];
         let store = cluster.store().clone();
         Self { servers, store, trace: Trace::default(), proposals: Vec::new(), outcomes: Vec::new() }
     }
 
-    fn on(&mut self, server: usize, call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>)) {
+    fn drive(&mut self, server: usize, call: impl FnOnce(&mut ApiServer, &mut Ctx<'_>)) {
         let mut effects = self.call(server, call);
         while let Some(effect) = effects.pop() {
             match effect {
@@ -49,8 +49,8 @@ impl Table {
         effects
     }
 
-    fn ask(&mut self, server: usize, request: Request) {
-        self.on(server, |server, ctx| server.handle(inbound(request), ctx));
+    fn send(&mut self, server: usize, request: Request) {
+        self.drive(server, |server, ctx| server.handle(inbound(request), ctx));
     }
 
     fn commit_all(&mut self) {
@@ -58,7 +58,7 @@ impl Table {
             let (server, request, txn) = self.proposals.remove(0);
             let mut events: Vec<Event<Stored>> = Vec::new();
             let result = self.store.txn(&txn, &mut events);
-            self.on(server, |server, ctx| server.on_done(request, result, ctx));
+            self.drive(server, |server, ctx| server.on_txn_result(request, result, ctx));
         }
     }
 }
@@ -79,28 +79,28 @@ fn label(key: &str) -> Request {
 }
 
 #[test]
-fn a_patch_that_comes_second_is_made_again() {
+fn concurrent_patch_is_retried() {
     let mut cluster = Standalone::new(SimTime::ZERO);
     cluster.call(pod("web")).unwrap();
-    let mut table = Table::of_two(&cluster);
-    table.ask(0, label("a"));
-    table.ask(1, label("b"));
-    table.commit_all();
-    assert!(table.outcomes.iter().all(|(_, outcome)| outcome.is_ok()));
-    let key = crate::storage_key::of(Kind::Pod, "default", "web");
-    let pod = Stored::of(table.store.get(&key).unwrap()).unwrap();
+    let mut harness = Harness::with_two_servers(&cluster);
+    harness.send(0, label("a"));
+    harness.send(1, label("b"));
+    harness.commit_all();
+    assert!(harness.outcomes.iter().all(|(_, outcome)| outcome.is_ok()));
+    let key = crate::storage_key::for_object(Kind::Pod, "default", "web");
+    let pod = Stored::read(harness.store.get(&key).unwrap()).unwrap();
     assert_eq!((pod.meta().label("a"), pod.meta().label("b")), (Some("yes"), Some("yes")));
 }
 
 #[test]
-fn of_two_that_create_one_name_the_second_is_refused() {
+fn concurrent_create_of_the_same_name_is_rejected() {
     let cluster = Standalone::new(SimTime::ZERO);
-    let mut table = Table::of_two(&cluster);
-    table.ask(0, pod("web"));
-    table.ask(1, pod("web"));
-    table.commit_all();
-    assert!(table.outcomes[0].1.is_ok());
-    assert_eq!(table.outcomes[1].1.as_ref().unwrap_err().message, "pods \"web\" already exists");
+    let mut harness = Harness::with_two_servers(&cluster);
+    harness.send(0, pod("web"));
+    harness.send(1, pod("web"));
+    harness.commit_all();
+    assert!(harness.outcomes[0].1.is_ok());
+    assert_eq!(harness.outcomes[1].1.as_ref().unwrap_err().message, "pods \"web\" already exists");
 }
 
 #[test]
@@ -114,14 +114,14 @@ fn a_quota_holds_across_servers() {
         .part(crate::Subresource::Status)
         .body(Body::Patch(PatchType::Merge, counted));
     cluster.call(status).unwrap();
-    let mut table = Table::of_two(&cluster);
-    table.ask(0, pod("a"));
-    table.ask(1, pod("b"));
-    table.commit_all();
-    let refused: Vec<_> = table.outcomes.iter().filter_map(|(_, outcome)| outcome.as_ref().err()).collect();
-    assert_eq!(refused.len(), 1);
+    let mut harness = Harness::with_two_servers(&cluster);
+    harness.send(0, pod("a"));
+    harness.send(1, pod("b"));
+    harness.commit_all();
+    let rejected: Vec<_> = harness.outcomes.iter().filter_map(|(_, outcome)| outcome.as_ref().err()).collect();
+    assert_eq!(rejected.len(), 1);
     assert_eq!(
-        refused[0].message,
+        rejected[0].message,
         "pods \"b\" is forbidden: exceeded quota: one, requested: pods=1, used: pods=1, limited: pods=1"
     );
 }
@@ -136,35 +136,35 @@ fn without_a_quorum_only_the_cache_answers() {
     let (mut trace, mut effects, mut out) = (Trace::default(), Vec::new(), Vec::new());
     let mut now = SimTime::from_secs(1);
     member.start(now, &mut out);
-    let mut ask = |server: &mut ApiServer, member: &Member<Stored>, request| {
+    let mut send = |server: &mut ApiServer, member: &Member<Stored>, request| {
         let mut ctx = Ctx { now, store: member.store(), trace: &mut trace, effects: &mut effects };
         server.handle(inbound(request), &mut ctx);
         std::mem::take(&mut effects)
     };
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     list.options.resource_version = Some(0);
-    let answered = ask(&mut server, &member, list);
-    assert!(matches!(&answered[..], [Effect::Respond { outcome: Ok(response), .. }]
+    let responses = send(&mut server, &member, list);
+    assert!(matches!(&responses[..], [Effect::Respond { outcome: Ok(response), .. }]
         if matches!(&response.payload, Payload::List(list) if list.items.len() == 1)));
-    for effect in ask(&mut server, &member, label("a")) {
+    for effect in send(&mut server, &member, label("a")) {
         let Effect::Propose { request, txn } = effect else { panic!("not a proposal") };
         member.propose(now, request, txn, &mut out);
     }
-    let refused = loop {
+    let rejected = loop {
         let done = out.drain(..).find_map(|effect| match effect {
-            podlab_etcd::Effect::Done { request, result } => Some((request, result)),
+            podlab_etcd::Effect::TxnDone { request, result } => Some((request, result)),
             _ => None,
         });
         if let Some((request, result)) = done {
             let mut effects = Vec::new();
             let mut ctx = Ctx { now, store: member.store(), trace: &mut Trace::default(), effects: &mut effects };
-            server.on_done(request, result, &mut ctx);
+            server.on_txn_result(request, result, &mut ctx);
             let Some(Effect::Respond { outcome, .. }) = effects.pop() else { panic!("no answer") };
             break outcome.unwrap_err();
         }
         now = member.next_wake().unwrap();
         member.wake(now, &mut out);
     };
-    assert_eq!((refused.code, refused.message.as_str()), (500, "etcdserver: request timed out"));
+    assert_eq!((rejected.code, rejected.message.as_str()), (500, "etcdserver: request timed out"));
     assert_eq!(now, SimTime::from_secs(8));
 }

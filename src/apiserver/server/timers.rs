@@ -1,4 +1,4 @@
-//! What the server does when time passes: bookmarks, compaction, deadlines.
+//! The server's timers: bookmarks, compaction and deadlines.
 
 use crate::effect::{Ctx, Effect};
 use podlab_engine::{SimDuration, SimTime};
@@ -7,37 +7,34 @@ use podlab_etcd::RequestId;
 use super::ApiServer;
 use super::pending::Stage;
 
-/// How often watches hear how far they are. Source: `bookmarkFrequency`.
+/// Source: `bookmarkFrequency`.
 const BOOKMARK_PERIOD: SimDuration = SimDuration::from_secs(60);
 /// `--etcd-compaction-interval`.
 const COMPACTION_PERIOD: SimDuration = SimDuration::from_secs(300);
 /// How often a server that starts tries to reach etcd. Source: `client-go/tools/cache/reflector.go`, the first back-off.
 const STARTUP_PERIOD: SimDuration = SimDuration::from_millis(800);
 
-/// What is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Timer {
     Startup,
     Bookmarks,
-    /// A watch that asked for a life of its own length ends.
-    WatchEnd,
+    /// Only for watches with `timeoutSeconds`; others expire on the bookmark tick.
+    WatchTimeout,
     Compaction,
-    /// The time of a request is over.
-    Deadline(RequestId),
-    /// The patience with a webhook is over.
-    Call(RequestId, u32),
+    RequestTimeout(RequestId),
+    WebhookTimeout(RequestId, u32),
     /// A request that waited is attempted again.
     Retry(RequestId),
 }
 
 impl ApiServer {
-    /// When [`wake`](Self::wake) wants to be called; may have changed after every call.
+    /// When [`wake`](Self::wake) must be called next; any call to the server may change this.
     #[must_use]
     pub fn next_wake(&self) -> Option<SimTime> {
         self.timers.first().map(|(at, _)| *at)
     }
 
-    /// Lets time pass: does what is due by now. Calling it early does no harm.
+    /// Fires the timers that are due. Calling it early is harmless.
     pub fn wake(&mut self, ctx: &mut Ctx<'_>) {
         while let Some((at, timer)) = self.timers.first().copied().filter(|(at, _)| *at <= ctx.now) {
             self.timers.remove(&(at, timer));
@@ -45,49 +42,48 @@ impl ApiServer {
                 Timer::Startup => self.fill_cache(ctx),
                 Timer::Bookmarks => {
                     self.watches.expire(ctx.now, ctx.effects);
-                    self.watches.bookmark(ctx.store.revision(), ctx.effects);
+                    self.watches.send_bookmarks(ctx.store.revision(), ctx.effects);
                     self.timers.insert((ctx.now + BOOKMARK_PERIOD, Timer::Bookmarks));
                 }
-                Timer::WatchEnd => self.watches.expire(ctx.now, ctx.effects),
+                Timer::WatchTimeout => self.watches.expire(ctx.now, ctx.effects),
                 Timer::Compaction => self.compact(ctx),
-                Timer::Deadline(id) => {
-                    self.expire(id, ctx);
-                    self.end_collections(ctx);
+                Timer::RequestTimeout(id) => {
+                    self.time_out(id, ctx);
+                    self.finish_collection_deletions(ctx);
                 }
-                Timer::Call(id, number) => self.on_call_overdue(id, number, ctx),
+                Timer::WebhookTimeout(id, number) => self.on_webhook_timeout(id, number, ctx),
                 Timer::Retry(id) => {
-                    if let Some(pending) = self.take(id) {
-                        self.begin(pending, ctx);
+                    if let Some(pending) = self.take_pending(id) {
+                        self.start_write(pending, ctx);
                     }
                 }
             }
         }
     }
 
-    /// The process begins.
-    pub(super) fn begin_timers(&mut self, ctx: &mut Ctx<'_>) {
+    pub(super) fn start_timers(&mut self, ctx: &mut Ctx<'_>) {
         self.timers.insert((ctx.now + BOOKMARK_PERIOD, Timer::Bookmarks));
         self.timers.insert((ctx.now + COMPACTION_PERIOD, Timer::Compaction));
         self.fill_cache(ctx);
     }
 
-    /// Asks etcd how far it is, again and again until it answers; then the cache is as good.
+    /// Retries a linearizable read until one succeeds, which makes the server ready.
     fn fill_cache(&mut self, ctx: &mut Ctx<'_>) {
         if self.ready {
             return;
         }
-        let request = self.keep_own(Stage::Startup);
+        let request = self.suspend_internal(Stage::Startup);
         ctx.effects.push(Effect::ReadIndex { request });
         self.timers.insert((ctx.now + STARTUP_PERIOD, Timer::Startup));
     }
 
-    /// Compacts up to where the store was at the last compaction, so that five to ten minutes of history remain. Every
-    /// server tries; etcd refuses those that come late. (Upstream's servers agree on one by a key of their own.)
+    /// Compacts up to the revision of the previous tick, so that five to ten minutes of history remain. Every server tries, and
+    /// etcd rejects the late ones. (Upstream's servers coordinate through a dedicated key.)
     fn compact(&mut self, ctx: &mut Ctx<'_>) {
         self.timers.insert((ctx.now + COMPACTION_PERIOD, Timer::Compaction));
-        let revision = self.compaction.replace(ctx.store.revision());
+        let revision = self.next_compaction_revision.replace(ctx.store.revision());
         if let Some(revision) = revision.filter(|revision| *revision > ctx.store.compacted()) {
-            let request = self.keep_own(Stage::Compaction);
+            let request = self.suspend_internal(Stage::Compaction);
             ctx.effects.push(Effect::Compact { request, revision });
         }
     }

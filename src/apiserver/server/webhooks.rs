@@ -1,9 +1,9 @@
-//! Calls to webhooks: sent, answered, or given up, and then the attempt that needed them once more.
+//! Sends admission webhook calls, collects their results or timeouts, and then retries the write.
 
 use crate::admission;
-use crate::admission::webhook::answer;
 use crate::admission::webhook::calls::Call;
-use crate::effect::{Called, Ctx, Effect, Outcall};
+use crate::admission::webhook::response;
+use crate::effect::{Ctx, Effect, WebhookCall, WebhookCallResult};
 use podlab_etcd::RequestId;
 
 use super::ApiServer;
@@ -12,78 +12,87 @@ use super::timers::Timer;
 use super::write;
 
 impl ApiServer {
-    /// Whether there are webhooks or policies.
-    pub(super) fn is_extended(&mut self, ctx: &Ctx<'_>) -> bool {
-        *self.has_extensions.get_or_insert_with(|| admission::has_extensions(ctx.store))
+    /// Whether any admission webhook or policy exists.
+    pub(super) fn has_dynamic_admission(&mut self, ctx: &Ctx<'_>) -> bool {
+        *self.dynamic_admission_cache.get_or_insert_with(|| admission::has_webhooks_or_policies(ctx.store))
     }
 
-    /// Makes the calls that an attempt has found out that it needs.
-    pub(super) fn ask_webhooks(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
-        let mut open = Vec::new();
-        for (number, call) in (0_u32..).zip(std::mem::take(&mut pending.calls.wanted)) {
+    /// Sends the calls that the last attempt queued.
+    pub(super) fn call_webhooks(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
+        let mut in_flight = Vec::new();
+        for (number, call) in (0_u32..).zip(std::mem::take(&mut pending.calls.queued)) {
             match &call.to {
-                Ok(_) => open.push((number, call)),
-                Err(why) => {
-                    let said = Err(call.failed(why));
-                    pending.calls.tell(call.question, said);
+                Ok(_) => in_flight.push((number, call)),
+                Err(error) => {
+                    let result = Err(call.error_message(error));
+                    pending.calls.record_result(call.key, result);
                 }
             }
         }
-        if open.is_empty() {
-            return self.go_on(pending, is_live, ctx);
+        if in_flight.is_empty() {
+            return self.resume_after_webhooks(pending, is_live, ctx);
         }
         let cause = pending.inbound.cause;
-        pending.stage = Stage::Calls { open: open.clone(), is_live };
-        let request = self.keep(pending);
-        for (number, call) in open {
+        pending.stage = Stage::Webhooks { in_flight: in_flight.clone(), is_live };
+        let request = self.suspend(pending);
+        for (number, call) in in_flight {
             let Ok(to) = call.to else { continue };
-            self.timers.insert((ctx.now + call.timeout, Timer::Call(request, number)));
+            self.timers.insert((ctx.now + call.timeout, Timer::WebhookTimeout(request, number)));
             let body = call.body.to_string().into_bytes();
-            ctx.effects.push(Effect::Call(Box::new(Outcall { request, number, to, path: call.path, body, cause })));
+            ctx.effects.push(Effect::CallWebhook(Box::new(WebhookCall {
+                request,
+                number,
+                to,
+                path: call.path,
+                body,
+                cause,
+            })));
         }
     }
 
-    /// A call has come to something.
-    pub fn on_called(&mut self, id: RequestId, number: u32, called: Called, ctx: &mut Ctx<'_>) {
-        self.on_call_over(id, number, ctx, |call| match (called, &call.to) {
-            (Called::Answered { status, body }, _) => answer::read(status, &body, &call.uid),
-            (Called::Refused, Ok(to)) => Err(call.failed(&format!("dial tcp {to}: connect: connection refused"))),
-            (Called::NoRoute, Ok(to)) => Err(call.failed(&format!("dial tcp {to}: connect: no route to host"))),
-            _ => Err(call.failed("EOF")),
+    /// Handles the result of [`Effect::CallWebhook`].
+    pub fn on_webhook_result(&mut self, id: RequestId, number: u32, result: WebhookCallResult, ctx: &mut Ctx<'_>) {
+        self.finish_webhook_call(id, number, ctx, |call| match (result, &call.to) {
+            (WebhookCallResult::Responded { status, body }, _) => response::parse(status, &body, &call.uid),
+            (WebhookCallResult::Refused, Ok(to)) => {
+                Err(call.error_message(&format!("dial tcp {to}: connect: connection refused")))
+            }
+            (WebhookCallResult::NoRoute, Ok(to)) => {
+                Err(call.error_message(&format!("dial tcp {to}: connect: no route to host")))
+            }
+            _ => Err(call.error_message("EOF")),
         });
     }
 
-    /// The patience with a webhook is over.
-    pub(super) fn on_call_overdue(&mut self, id: RequestId, number: u32, ctx: &mut Ctx<'_>) {
-        self.on_call_over(id, number, ctx, |call| Err(call.failed("context deadline exceeded")));
+    pub(super) fn on_webhook_timeout(&mut self, id: RequestId, number: u32, ctx: &mut Ctx<'_>) {
+        self.finish_webhook_call(id, number, ctx, |call| Err(call.error_message("context deadline exceeded")));
     }
 
-    fn on_call_over(
+    fn finish_webhook_call(
         &mut self,
         id: RequestId,
         number: u32,
         ctx: &mut Ctx<'_>,
-        said: impl FnOnce(&Call) -> Result<serde_json::Value, String>,
+        make_result: impl FnOnce(&Call) -> Result<serde_json::Value, String>,
     ) {
         let Some(pending) = self.pending.get_mut(&id) else { return };
-        let Stage::Calls { open, is_live } = &mut pending.stage else { return };
-        let Some(place) = open.iter().position(|(one, _)| *one == number) else { return };
-        let (_, call) = open.remove(place);
-        let (is_done, is_live) = (open.is_empty(), *is_live);
-        let said = said(&call);
-        self.timers.retain(|(_, timer)| *timer != Timer::Call(id, number));
-        pending.calls.tell(call.question, said);
-        if is_done && let Some(pending) = self.take(id) {
-            self.go_on(pending, is_live, ctx);
-            self.end_collections(ctx);
+        let Stage::Webhooks { in_flight, is_live } = &mut pending.stage else { return };
+        let Some(index) = in_flight.iter().position(|(one, _)| *one == number) else { return };
+        let (_, call) = in_flight.remove(index);
+        let (is_done, is_live) = (in_flight.is_empty(), *is_live);
+        let result = make_result(&call);
+        self.timers.retain(|(_, timer)| *timer != Timer::WebhookTimeout(id, number));
+        pending.calls.record_result(call.key, result);
+        if is_done && let Some(pending) = self.take_pending(id) {
+            self.resume_after_webhooks(pending, is_live, ctx);
+            self.finish_collection_deletions(ctx);
         }
     }
 
-    /// The attempt once more, now that it knows more.
-    fn go_on(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
-        // Nothing has been tried that might have failed.
+    fn resume_after_webhooks(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
+        // An attempt that stopped for webhooks does not count.
         pending.attempts -= 1;
-        let known = write::current(&pending.inbound, ctx);
-        self.attempt(pending, &known, is_live, ctx);
+        let cached = write::cached_entry(&pending.inbound, ctx);
+        self.attempt_write(pending, &cached, is_live, ctx);
     }
 }

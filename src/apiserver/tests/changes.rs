@@ -1,4 +1,4 @@
-//! Changes of objects, and what a real API server says of them.
+//! Compares updates, patches and deletions with responses recorded from a real API server.
 
 use std::sync::LazyLock;
 
@@ -16,11 +16,11 @@ const RECORDED: &str = include_str!("changes.yaml");
 
 #[test]
 fn objects_change_as_on_a_real_api_server() {
-    let wrong: String = RECORDED.split("\n---\n").skip(1).map(|text| Case::read(text).faults()).collect();
-    assert!(wrong.is_empty(), "recorded -, podlab +\n{wrong}");
+    let mismatches: String = RECORDED.split("\n---\n").skip(1).map(|text| Case::read(text).run()).collect();
+    assert!(mismatches.is_empty(), "recorded -, podlab +\n{mismatches}");
 }
 
-/// An object and what is done to it: `#> VERB [OPTION=VALUE …] [BODY]`, then what the server says.
+/// A manifest and its steps. Each is `#> VERB [OPTION=VALUE …] [BODY]`, followed by the expected response.
 struct Case<'t> {
     manifest: Value,
     kind: Kind,
@@ -37,9 +37,9 @@ impl<'t> Case<'t> {
         for line in text.lines().filter(|line| line.starts_with('#')) {
             match (line.strip_prefix("#> "), steps.last_mut()) {
                 (Some(step), _) => steps.push((step, Vec::new())),
-                (None, Some((_, said))) => match (line.strip_prefix("#!  |"), said.last_mut()) {
+                (None, Some((_, expected))) => match (line.strip_prefix("#!  |"), expected.last_mut()) {
                     (Some(rest), Some(last)) => *last += &format!("\n{rest}"),
-                    _ => said.push(line.to_owned()),
+                    _ => expected.push(line.to_owned()),
                 },
                 (None, None) => {}
             }
@@ -47,32 +47,32 @@ impl<'t> Case<'t> {
         Self { manifest, kind, steps, cluster: cluster() }
     }
 
-    fn faults(mut self) -> String {
+    fn run(mut self) -> String {
         let name = self.manifest["metadata"]["name"].as_str().unwrap().to_owned();
-        let mut wrong = String::new();
+        let mut mismatches = String::new();
         let create = self.request(Verb::Create, "maker").named("").body(Body::Manifest(self.manifest.clone()));
         let created = self.cluster.call(create);
         let mut steps = std::mem::take(&mut self.steps);
-        let is_shown = steps.first().is_some_and(|(step, _)| *step == "create");
-        if !is_shown && let Err(refusal) = &created {
-            return format!("{} {name}: {}\n", self.kind.name(), refusal.message);
+        let checks_create = steps.first().is_some_and(|(step, _)| *step == "create");
+        if !checks_create && let Err(rejection) = &created {
+            return format!("{} {name}: {}\n", self.kind.name(), rejection.message);
         }
         for (index, (step, recorded)) in steps.iter_mut().enumerate() {
-            let told = if index == 0 && is_shown { told(None, &created) } else { self.told(step) };
-            // A fault may span lines; what changed is compared as JSON.
+            let actual = if index == 0 && checks_create { format_outcome(None, &created) } else { self.run_step(step) };
+            // An error may span lines; diffs are compared as JSON.
             let same = |one: &String, other: &String| match (one.strip_prefix("#= "), other.strip_prefix("#= ")) {
                 (Some(one), Some(other)) => parsed(one) == parsed(other),
                 _ => one == other,
             };
             let is_same =
-                told.len() == recorded.len() && told.iter().zip(&*recorded).all(|(one, other)| same(one, other));
+                actual.len() == recorded.len() && actual.iter().zip(&*recorded).all(|(one, other)| same(one, other));
             if !is_same {
-                wrong += &format!("{} {name}: {step}\n", self.kind.name());
-                recorded.iter().for_each(|line| wrong += &format!("- {line}\n"));
-                told.iter().for_each(|line| wrong += &format!("+ {line}\n"));
+                mismatches += &format!("{} {name}: {step}\n", self.kind.name());
+                recorded.iter().for_each(|line| mismatches += &format!("- {line}\n"));
+                actual.iter().for_each(|line| mismatches += &format!("+ {line}\n"));
             }
         }
-        wrong
+        mismatches
     }
 
     fn request(&self, verb: Verb, manager: &str) -> Request {
@@ -85,12 +85,12 @@ impl<'t> Case<'t> {
         request
     }
 
-    fn told(&mut self, step: &str) -> Vec<String> {
+    fn run_step(&mut self, step: &str) -> Vec<String> {
         let (verb, mut rest) = step.split_once(' ').unwrap_or((step, ""));
         let mut request = self.request(Verb::Patch, "changer");
         while let Some((option, after)) = rest.split_once(' ').filter(|(option, _)| !option.starts_with(['{', '['])) {
             match option.split_once('=').unwrap() {
-                ("part", part) => request.subresource = part_of(part),
+                ("part", subresource) => request.subresource = parse_subresource(subresource),
                 ("manager", manager) => request.options.field_manager = Some(manager.into()),
                 ("force", _) => request.options.force = true,
                 ("dryRun", _) => request.options.dry_run = true,
@@ -98,7 +98,7 @@ impl<'t> Case<'t> {
             }
             rest = after;
         }
-        let old = self.seen(request.subresource);
+        let old = self.fetch(request.subresource);
         let body = if rest.is_empty() {
             json!({})
         } else {
@@ -117,25 +117,25 @@ impl<'t> Case<'t> {
             "put" => {
                 request.verb = Verb::Update;
                 let whole = patch::apply_merge(old.as_ref().unwrap(), &body);
-                // A scale comes as what it changes.
+                // A PUT of a scale is sent as a merge patch.
                 let is_scale = request.subresource == Subresource::Scale;
                 if is_scale { Body::Patch(PatchType::Merge, whole) } else { Body::Manifest(whole) }
             }
             "delete" => {
                 request.verb = Verb::Delete;
-                Body::Delete(deletion(&body))
+                Body::Delete(delete_options(&body))
             }
             other => panic!("{other}"),
         };
         let outcome = self.cluster.call(request);
-        told(old.as_ref(), &outcome)
+        format_outcome(old.as_ref(), &outcome)
     }
 
     /// The object, or its scale.
-    fn seen(&mut self, part: Subresource) -> Option<Value> {
-        let part = if part == Subresource::Scale { part } else { Subresource::None };
-        let request = self.request(Verb::Get, "").part(part);
-        self.cluster.call(request).ok().map(|response| shown(&response.payload))
+    fn fetch(&mut self, subresource: Subresource) -> Option<Value> {
+        let subresource = if subresource == Subresource::Scale { subresource } else { Subresource::None };
+        let request = self.request(Verb::Get, "").part(subresource);
+        self.cluster.call(request).ok().map(|response| payload_json(&response.payload))
     }
 }
 
@@ -143,7 +143,7 @@ fn parsed(text: &str) -> Value {
     serde_json::from_str(text).unwrap_or_else(|_| text.into())
 }
 
-fn part_of(name: &str) -> Subresource {
+fn parse_subresource(name: &str) -> Subresource {
     match name {
         "status" => Subresource::Status,
         "scale" => Subresource::Scale,
@@ -153,7 +153,7 @@ fn part_of(name: &str) -> Subresource {
     }
 }
 
-fn deletion(body: &Value) -> DeleteOptions {
+fn delete_options(body: &Value) -> DeleteOptions {
     let conditions = &body["preconditions"];
     DeleteOptions {
         grace_period_seconds: body["gracePeriodSeconds"].as_i64(),
@@ -167,7 +167,7 @@ fn deletion(body: &Value) -> DeleteOptions {
     }
 }
 
-fn shown(payload: &Payload) -> Value {
+fn payload_json(payload: &Payload) -> Value {
     match payload {
         Payload::Object(object) => {
             let mut value = object.to_value();
@@ -180,32 +180,32 @@ fn shown(payload: &Payload) -> Value {
     }
 }
 
-/// What a client is told, a line each: `#~` warnings, `#!` faults, `#=` what is different now.
-fn told(old: Option<&Value>, outcome: &Outcome) -> Vec<String> {
+/// One line per item: `#~` warnings, `#!` errors, `#=` the diff of the object.
+fn format_outcome(old: Option<&Value>, outcome: &Outcome) -> Vec<String> {
     let response = match outcome {
         Ok(response) => response,
         Err(status) => {
             let details = status.details.iter().filter(|_| status.is(Reason::Invalid));
             let causes = details.flat_map(|details| &details.causes);
-            let faults: Vec<_> = causes.map(|cause| format!("#! {}: {}", cause.field, cause.message)).collect();
-            let faults = if faults.is_empty() { vec![format!("#! {}", status.message)] } else { faults };
+            let errors: Vec<_> = causes.map(|cause| format!("#! {}: {}", cause.field, cause.message)).collect();
+            let errors = if errors.is_empty() { vec![format!("#! {}", status.message)] } else { errors };
             let warnings = status.warnings.iter().map(|warning| format!("#~ {warning}"));
-            return warnings.chain(faults).map(|line| normal(&line)).collect();
+            return warnings.chain(errors).map(|line| normalize(&line)).collect();
         }
     };
     let mut lines: Vec<_> = response.warnings.iter().map(|warning| format!("#~ {warning}")).collect();
-    let new = shown(&response.payload);
+    let new = payload_json(&response.payload);
     let is_same = old.is_some_and(|old| old["metadata"]["resourceVersion"] == new["metadata"]["resourceVersion"]);
     lines.push(match (&response.payload, old) {
         (Payload::Status(_), _) => "#= deleted".to_owned(),
         _ if is_same => "#= unchanged".to_owned(),
-        (_, old) => format!("#= {}", difference(&old.map(clean).unwrap_or_default(), &clean(&new))),
+        (_, old) => format!("#= {}", difference(&old.map(strip_volatile).unwrap_or_default(), &strip_volatile(&new))),
     });
-    lines.iter().map(|line| normal(line)).collect()
+    lines.iter().map(|line| normalize(line)).collect()
 }
 
-/// Without what is never the same; `managedFields` as a map.
-fn clean(object: &Value) -> Value {
+/// Removes fields that differ between runs, and turns `managedFields` into a map.
+fn strip_volatile(object: &Value) -> Value {
     let mut object = object.clone();
     let meta = object["metadata"].as_object_mut().unwrap();
     for field in ["resourceVersion", "uid", "creationTimestamp"] {
@@ -228,7 +228,7 @@ fn manager(entry: &Value) -> String {
     parts.join(" ").trim_end().to_owned()
 }
 
-/// What `new` has that `old` has not; `null` for what is gone, `[1]` for the second element of a list.
+/// The changes from `old` to `new`: `null` marks a removed field, `[1]` the second element of a list.
 fn difference(old: &Value, new: &Value) -> Value {
     match (old, new) {
         (Value::Object(old), Value::Object(new)) => {
@@ -249,10 +249,10 @@ fn difference(old: &Value, new: &Value) -> Value {
     }
 }
 
-/// What is drawn at random, or depends on the time, has one spelling.
-fn normal(text: &str) -> String {
-    static SPELLINGS: LazyLock<Vec<(Regex, &str)>> = LazyLock::new(|| {
-        let spellings = [
+/// Replaces random and time-dependent values with placeholders.
+fn normalize(text: &str) -> String {
+    static REPLACEMENTS: LazyLock<Vec<(Regex, &str)>> = LazyLock::new(|| {
+        let replacements = [
             (r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "UID"),
             (r"kube-api-access-[a-z0-9]{5}", "kube-api-access-X"),
             (r"10\.(9[6-9]|1[01][0-9])(\.[0-9]+){2}", "CLUSTER-IP"),
@@ -261,8 +261,9 @@ fn normal(text: &str) -> String {
             (r"in record \([0-9]+\)", "in record (N)"),
             (r#"(resourceVersion\\":\\")[0-9]+"#, "${1}N"),
         ];
-        spellings.map(|(pattern, spelling)| (Regex::new(pattern).unwrap(), spelling)).into()
+        replacements.map(|(pattern, replacement)| (Regex::new(pattern).unwrap(), replacement)).into()
     });
-    let known = |text: String, (pattern, spelling): &(Regex, &str)| pattern.replace_all(&text, *spelling).into_owned();
-    SPELLINGS.iter().fold(text.to_owned(), known)
+    let replace =
+        |text: String, (pattern, replacement): &(Regex, &str)| pattern.replace_all(&text, *replacement).into_owned();
+    REPLACEMENTS.iter().fold(text.to_owned(), replace)
 }

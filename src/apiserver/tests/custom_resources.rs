@@ -1,8 +1,8 @@
-//! Definitions and the objects that they allow.
+//! Tests of CustomResourceDefinitions and custom resources.
 
 use serde_json::{Value, json};
 
-use super::{cluster, create, delete, object, refusal};
+use super::{cluster, create, delete, object, rejection};
 use crate::standalone::Standalone;
 use crate::{Body, DeleteOptions, FieldValidation, PatchType, Subresource, Verb};
 use podlab_engine::SimTime;
@@ -38,8 +38,8 @@ fn define(cluster: &mut Standalone) -> Kind {
     let stored = object(create(cluster, definition()));
     let stored = apiextensions::CustomResourceDefinition::of(&stored).unwrap();
     let conditions = stored.status.as_ref().unwrap().conditions.as_ref().unwrap();
-    let told: Vec<_> = conditions.iter().map(|one| format!("{}={}", one.type_, one.status)).collect();
-    assert_eq!(told, ["NamesAccepted=True", "Established=True"]);
+    let actual: Vec<_> = conditions.iter().map(|one| format!("{}={}", one.type_, one.status)).collect();
+    assert_eq!(actual, ["NamesAccepted=True", "Established=True"]);
     assert_eq!(stored.spec.names.list_kind.as_deref(), Some("CronTabList"));
     kinds_of(stored)[0]
 }
@@ -73,11 +73,11 @@ fn an_object_is_defaulted_pruned_and_shown_as_its_definition_says() {
 }
 
 #[test]
-fn what_the_schema_forbids_is_refused_in_the_words_of_the_server() {
+fn schema_violations_are_rejected_with_upstream_messages() {
     let mut cluster = cluster();
     let kind = define(&mut cluster);
     assert_eq!(
-        refusal(put(&mut cluster, kind, "a", json!({"cronSpec": "* *", "replicas": 11, "color": "green"}))),
+        rejection(put(&mut cluster, kind, "a", json!({"cronSpec": "* *", "replicas": 11, "color": "green"}))),
         "CronTab.stable.example.com \"a\" is invalid: [spec.color: Unsupported value: \"green\": supported values: \"red\", \
          \"blue\", spec.cronSpec: Invalid value: \"* *\": spec.cronSpec in body should match \
          '^(\\d+|\\*)(\\s+(\\d+|\\*)){4}$', spec.replicas: Invalid value: 11: spec.replicas in body should be less than or equal \
@@ -85,13 +85,13 @@ fn what_the_schema_forbids_is_refused_in_the_words_of_the_server() {
          to complete validation]"
     );
     assert_eq!(
-        refusal(put(&mut cluster, kind, "a", json!({"replicas": "two"}))),
+        rejection(put(&mut cluster, kind, "a", json!({"replicas": "two"}))),
         "CronTab.stable.example.com \"a\" is invalid: [spec.cronSpec: Required value, spec.replicas: Invalid value: \"string\": \
          spec.replicas in body must be of type integer: \"string\", <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors \
          to complete validation]"
     );
     assert_eq!(
-        refusal(put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *", "replicas": 5, "max": 3}))),
+        rejection(put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *", "replicas": 5, "max": 3}))),
         "CronTab.stable.example.com \"a\" is invalid: spec: Invalid value: replicas must not exceed max"
     );
 }
@@ -103,7 +103,7 @@ fn a_rule_may_compare_with_the_older_state() {
     put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap();
     let fewer = patch(kind, PatchType::Merge, json!({"spec": {"max": 5}}));
     assert_eq!(
-        refusal(cluster.call(fewer)),
+        rejection(cluster.call(fewer)),
         "CronTab.stable.example.com \"a\" is invalid: spec: Invalid value: max may only grow"
     );
     let more =
@@ -127,14 +127,15 @@ fn status_and_scale_are_subresources() {
 }
 
 #[test]
-fn a_status_is_looked_at_by_itself() {
+fn status_is_validated_separately() {
     let mut cluster = cluster();
     let kind = define(&mut cluster);
     put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap();
     let status = patch(kind, PatchType::Merge, json!({"status": {"replicas": "two"}})).part(Subresource::Status);
-    let refused = refusal(cluster.call(status));
-    let fault = "[status.replicas: Invalid value: \"string\": replicas in body must be of type integer: \"string\", ";
-    assert!(refused.contains(fault), "{refused}");
+    let rejected = rejection(cluster.call(status));
+    let expected =
+        "[status.replicas: Invalid value: \"string\": replicas in body must be of type integer: \"string\", ";
+    assert!(rejected.contains(expected), "{rejected}");
 }
 
 #[test]
@@ -144,9 +145,9 @@ fn without_a_definition_there_is_no_such_resource() {
     let name = "crontabs.stable.example.com";
     let deleted = delete(&mut cluster, Kind::CustomResourceDefinition, name, DeleteOptions::default());
     assert!(object(deleted).meta().finalizers.as_ref().is_some_and(|finalizers| finalizers.len() == 1));
-    let refused = put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap_err();
+    let rejected = put(&mut cluster, kind, "a", json!({"cronSpec": "* * * * *"})).unwrap_err();
     assert_eq!(
-        (refused.code, refused.message.as_str()),
+        (rejected.code, rejected.message.as_str()),
         (
             403,
             "crontabs.stable.example.com \"a\" is forbidden: create not allowed while custom resource definition is \
@@ -157,7 +158,7 @@ fn without_a_definition_there_is_no_such_resource() {
     let release = Standalone::request(Verb::Patch, Kind::CustomResourceDefinition, "", name);
     cluster.call(release.body(Body::Patch(PatchType::Merge, empty))).unwrap();
     assert_eq!(
-        refusal(cluster.call(Standalone::request(Verb::List, kind, "default", ""))),
+        rejection(cluster.call(Standalone::request(Verb::List, kind, "default", ""))),
         "the server could not find the requested resource"
     );
 }
@@ -170,7 +171,7 @@ fn a_definition_must_be_structural() {
     other["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["max"] =
         json!({"default": 1});
     assert_eq!(
-        refusal(create(&mut cluster, other)),
+        rejection(create(&mut cluster, other)),
         "CustomResourceDefinition.apiextensions.k8s.io \"other\" is invalid: [metadata.name: Invalid value: \"other\": must be \
          spec.names.plural+\".\"+spec.group, \
          spec.validation.openAPIV3Schema.properties[spec].properties[max].type: Required value: must not be empty for \

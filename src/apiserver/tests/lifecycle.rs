@@ -1,8 +1,8 @@
-//! Namespaces, scales, deletions, logs.
+//! Tests of namespaces, scaling, deletion and logs.
 
 use serde_json::{Value, json};
 
-use super::{bind, cluster, create, delete, deployment, object, patch, pod, refusal};
+use super::{bind, cluster, create, delete, deployment, object, patch, pod, rejection};
 use crate::standalone::Standalone;
 use crate::{Body, DeleteOptions, LogOptions, Options, PatchType, Payload, Propagation, Subresource, Verb};
 use podlab_engine::SimTime;
@@ -13,7 +13,7 @@ fn namespace(name: &str) -> Value {
 }
 
 #[test]
-fn a_namespace_goes_when_its_finalizer_does() {
+fn namespace_is_removed_once_finalized() {
     let mut cluster = cluster();
     create(&mut cluster, namespace("team")).unwrap();
     let gone = object(delete(&mut cluster, Kind::Namespace, "team", DeleteOptions::default())).to_value();
@@ -23,12 +23,12 @@ fn a_namespace_goes_when_its_finalizer_does() {
     );
     let late = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "late"}});
     let late = Standalone::request(Verb::Create, Kind::ConfigMap, "team", "").body(Body::Manifest(late));
-    let refused = cluster.call(late).unwrap_err();
+    let rejected = cluster.call(late).unwrap_err();
     assert_eq!(
-        refused.message,
+        rejected.message,
         "configmaps \"late\" is forbidden: unable to create new content in namespace team because it is being terminated"
     );
-    assert_eq!(refused.details.unwrap().causes[0].reason, "NamespaceTerminating");
+    assert_eq!(rejected.details.unwrap().causes[0].reason, "NamespaceTerminating");
     let mut finalized = cluster.get(Kind::Namespace, "", "team").unwrap();
     if let Object::Namespace(namespace) = &mut finalized {
         std::sync::Arc::make_mut(namespace).spec.as_mut().unwrap().finalizers = None;
@@ -44,7 +44,7 @@ fn a_pod_waits_for_the_account_of_a_new_namespace() {
     create(&mut cluster, namespace("team")).unwrap();
     let create = Standalone::request(Verb::Create, Kind::Pod, "team", "").body(Body::Manifest(pod("web")));
     assert_eq!(
-        refusal(cluster.call(create.clone())),
+        rejection(cluster.call(create.clone())),
         "pods \"web\" is forbidden: error looking up service account team/default: serviceaccount \"default\" not found"
     );
     assert!((SimTime::from_secs(1)..SimTime::from_secs(2)).contains(&cluster.now()));
@@ -87,7 +87,7 @@ fn preconditions_hold_a_deletion_back() {
     let uid = cluster.get(Kind::Pod, "default", "web").unwrap().meta().uid().to_owned();
     let options = DeleteOptions { uid: Some("other".into()), ..DeleteOptions::default() };
     assert_eq!(
-        refusal(delete(&mut cluster, Kind::Pod, "web", options)),
+        rejection(delete(&mut cluster, Kind::Pod, "web", options)),
         format!(
             "Operation cannot be fulfilled on Pod \"web\": the UID in the precondition (other) does not match the UID in record ({uid}). The object might have been deleted and then recreated"
         )
@@ -98,11 +98,11 @@ fn preconditions_hold_a_deletion_back() {
 }
 
 #[test]
-fn a_node_that_was_only_meant_is_forgotten_once_a_pod_has_one() {
+fn binding_clears_the_nominated_node() {
     let mut cluster = cluster();
     create(&mut cluster, pod("web")).unwrap();
-    let meant = json!({"status": {"nominatedNodeName": "n1"}});
-    cluster.call(patch(Kind::Pod, "web", PatchType::Merge, meant).part(Subresource::Status)).unwrap();
+    let nomination = json!({"status": {"nominatedNodeName": "n1"}});
+    cluster.call(patch(Kind::Pod, "web", PatchType::Merge, nomination).part(Subresource::Status)).unwrap();
     let pod = |cluster: &Standalone| cluster.get(Kind::Pod, "default", "web").unwrap().to_value();
     assert_eq!(pod(&cluster)["status"]["nominatedNodeName"], "n1");
     bind(&mut cluster, "web", "n2").unwrap();
@@ -110,7 +110,7 @@ fn a_node_that_was_only_meant_is_forgotten_once_a_pod_has_one() {
 }
 
 #[test]
-fn an_eviction_says_who_disturbs() {
+fn eviction_sets_the_disruption_condition() {
     let mut cluster = cluster();
     create(&mut cluster, pod("web")).unwrap();
     bind(&mut cluster, "web", "n1").unwrap();
@@ -135,9 +135,9 @@ fn logs_come_from_the_node_of_the_pod() {
         )
     };
     assert!(matches!(log("web", Some("a")).unwrap().payload, Payload::Proxy(node) if &*node == "n1"));
-    assert_eq!(refusal(log("web", None)), "a container name must be specified for pod web, choose one of: [a b]");
-    assert_eq!(refusal(log("web", Some("c"))), "container c is not valid for pod web");
-    assert_eq!(refusal(log("nobody", None)), "pods \"nobody\" not found");
+    assert_eq!(rejection(log("web", None)), "a container name must be specified for pod web, choose one of: [a b]");
+    assert_eq!(rejection(log("web", Some("c"))), "container c is not valid for pod web");
+    assert_eq!(rejection(log("nobody", None)), "pods \"nobody\" not found");
 }
 
 #[test]
@@ -155,8 +155,8 @@ fn names_are_generated_from_five_letters() {
     let mut cluster = cluster();
     let mut manifest = pod("");
     manifest["metadata"] = json!({"generateName": "web-"});
-    let made = object(create(&mut cluster, manifest));
-    assert!(made.name().starts_with("web-") && made.name().len() == 9, "{}", made.name());
+    let created = object(create(&mut cluster, manifest));
+    assert!(created.name().starts_with("web-") && created.name().len() == 9, "{}", created.name());
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn a_priority_class_decides_the_priority() {
     let mut unknown = pod("unknown");
     unknown["spec"]["priorityClassName"] = "gold".into();
     assert_eq!(
-        refusal(create(&mut cluster, unknown)),
+        rejection(create(&mut cluster, unknown)),
         "pods \"unknown\" is forbidden: no PriorityClass with name gold was found"
     );
 }
@@ -190,7 +190,7 @@ fn a_collection_is_deleted_by_its_labels() {
 }
 
 #[test]
-fn a_limit_range_fills_in_and_refuses() {
+fn limit_range_defaults_and_validates() {
     let mut cluster = cluster();
     let range = json!({"apiVersion": "v1", "kind": "LimitRange", "metadata": {"name": "bounds"}, "spec": {"limits": [
         {"type": "Container", "default": {"cpu": "500m", "memory": "256Mi"}, "defaultRequest": {"cpu": "250m", "memory": "128Mi"},
@@ -203,24 +203,26 @@ fn a_limit_range_fills_in_and_refuses() {
         "LimitRanger plugin set: cpu, memory request for container app; cpu, memory limit for container app"
     );
     assert_eq!(plain["status"]["qosClass"], "Burstable");
-    let mut asked = |resources: Value| {
+    let mut rejection_for = |resources: Value| {
         let mut pod = pod("big");
         pod["spec"]["containers"][0]["resources"] = resources;
-        refusal(create(&mut cluster, pod))
+        rejection(create(&mut cluster, pod))
     };
     assert_eq!(
-        asked(json!({"requests": {"cpu": "1", "memory": "32Mi"}, "limits": {"cpu": "1500m", "memory": "512Mi"}})),
+        rejection_for(
+            json!({"requests": {"cpu": "1", "memory": "32Mi"}, "limits": {"cpu": "1500m", "memory": "512Mi"}})
+        ),
         "pods \"big\" is forbidden: [minimum memory usage per Container is 64Mi, but request is 32Mi, maximum cpu usage per \
          Container is 1, but limit is 1500m]"
     );
     assert_eq!(
-        asked(json!({"requests": {"cpu": "100m"}, "limits": {"cpu": "1"}})),
+        rejection_for(json!({"requests": {"cpu": "100m"}, "limits": {"cpu": "1"}})),
         "pods \"big\" is forbidden: cpu max limit to request ratio per Container is 4, but provided ratio is 10.000000"
     );
 }
 
 #[test]
-fn what_is_still_there_comes_back_from_a_deletion() {
+fn delete_returns_the_object_while_it_still_exists() {
     let mut cluster = cluster();
     let held =
         json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "held", "finalizers": ["example.com/a"]}});
@@ -229,7 +231,7 @@ fn what_is_still_there_comes_back_from_a_deletion() {
         let left = object(delete(&mut cluster, Kind::ConfigMap, "held", DeleteOptions::default()));
         assert!(left.meta().deletion_timestamp.is_some());
     }
-    assert_eq!(refusal(create(&mut cluster, held)), "object is being deleted: configmaps \"held\" already exists");
+    assert_eq!(rejection(create(&mut cluster, held)), "object is being deleted: configmaps \"held\" already exists");
     let free = json!({"metadata": {"finalizers": null}});
     cluster.call(patch(Kind::ConfigMap, "held", PatchType::Merge, free)).unwrap();
     assert!(cluster.get(Kind::ConfigMap, "default", "held").is_none());
@@ -257,13 +259,14 @@ fn ephemeral_containers_are_only_added() {
     let two = object(cluster.call(add("another"))).to_value();
     assert_eq!(two["spec"]["ephemeralContainers"].as_array().map(Vec::len), Some(2));
     let none = json!({"spec": {"ephemeralContainers": null}});
-    let refused =
-        refusal(cluster.call(patch(Kind::Pod, "web", PatchType::Merge, none).part(Subresource::EphemeralContainers)));
-    assert!(refused.contains("existing ephemeral containers \"debugger\" may not be removed"), "{refused}");
+    let rejected =
+        rejection(cluster.call(patch(Kind::Pod, "web", PatchType::Merge, none).part(Subresource::EphemeralContainers)));
+    assert!(rejected.contains("existing ephemeral containers \"debugger\" may not be removed"), "{rejected}");
     let more = json!({"spec": {"containers": [{"name": "app", "resources": {"requests": {"cpu": "1"}}}]}});
-    let refused = refusal(cluster.call(patch(Kind::Pod, "web", PatchType::Strategic, more).part(Subresource::Resize)));
+    let rejected =
+        rejection(cluster.call(patch(Kind::Pod, "web", PatchType::Strategic, more).part(Subresource::Resize)));
     assert_eq!(
-        refused,
+        rejected,
         "Pod \"web\" is invalid: spec: Invalid value: \"BestEffort\": Pod QOS Class may not change as a result of resizing"
     );
 }

@@ -1,8 +1,8 @@
-//! Lists and watches: revisions, pages, what is told first, and what is refused.
+//! Tests of lists and watches: revisions, pagination, initial events and invalid options.
 
 use super::*;
 use crate::request::VersionMatch;
-use crate::verbs::list::decoded;
+use crate::verbs::list::decode_token;
 use crate::{List, Options};
 
 fn config(name: &str) -> Value {
@@ -22,7 +22,7 @@ fn names(list: &List) -> Vec<&str> {
     list.items.iter().map(Object::name).collect()
 }
 
-fn three() -> Standalone {
+fn cluster_with_three_config_maps() -> Standalone {
     let mut cluster = cluster();
     for name in ["a", "b", "c"] {
         create(&mut cluster, config(name)).unwrap();
@@ -32,12 +32,12 @@ fn three() -> Standalone {
 
 #[test]
 fn pages_are_of_one_revision() {
-    let mut cluster = three();
+    let mut cluster = cluster_with_three_config_maps();
     let revision = cluster.revision().0;
     let first = list(&mut cluster, Options { limit: Some(2), ..Options::default() }).unwrap();
     assert_eq!((names(&first), first.remaining), (vec!["a", "b"], Some(1)));
     let token = first.continue_token.clone().unwrap();
-    assert_eq!(decoded(&token), json!({"v": "meta.k8s.io/v1", "rv": revision, "start": "default/b\u{0}"}));
+    assert_eq!(decode_token(&token), json!({"v": "meta.k8s.io/v1", "rv": revision, "start": "default/b\u{0}"}));
     create(&mut cluster, config("d")).unwrap();
     let second =
         list(&mut cluster, Options { limit: Some(2), continue_token: Some(token), ..Options::default() }).unwrap();
@@ -45,29 +45,29 @@ fn pages_are_of_one_revision() {
 }
 
 #[test]
-fn a_page_of_a_list_that_is_gone_says_where_to_go_on() {
-    let mut cluster = three();
+fn expired_continue_token_returns_a_new_token() {
+    let mut cluster = cluster_with_three_config_maps();
     let first = list(&mut cluster, Options { limit: Some(1), ..Options::default() }).unwrap();
-    // Every five minutes the history before the last tick goes.
+    // Every five minutes, the history before the previous tick is compacted.
     cluster.advance(SimTime::from_secs(301));
     create(&mut cluster, config("d")).unwrap();
     cluster.advance(SimTime::from_secs(601));
     create(&mut cluster, config("e")).unwrap();
     cluster.advance(SimTime::from_secs(901));
-    let refused =
+    let rejected =
         list(&mut cluster, Options { continue_token: first.continue_token, ..Options::default() }).unwrap_err();
-    assert_eq!((refused.code, refused.reason.as_str()), (410, "Expired"));
+    assert_eq!((rejected.code, rejected.reason.as_str()), (410, "Expired"));
     assert!(
-        refused.message.starts_with("The provided continue parameter is too old to display a consistent list result.")
+        rejected.message.starts_with("The provided continue parameter is too old to display a consistent list result.")
     );
-    let token = refused.to_value()["metadata"]["continue"].as_str().unwrap().to_owned();
-    assert_eq!(decoded(&token)["rv"], -1);
+    let token = rejected.to_value()["metadata"]["continue"].as_str().unwrap().to_owned();
+    assert_eq!(decode_token(&token)["rv"], -1);
     let rest = list(&mut cluster, Options { continue_token: Some(token.into()), ..Options::default() }).unwrap();
     assert_eq!(names(&rest), ["b", "c", "d", "e"]);
     let exactly =
         Options { resource_version: Some(1), resource_version_match: Some(VersionMatch::Exact), ..Options::default() };
-    let refused = list(&mut cluster, exactly).unwrap_err();
-    assert_eq!(refused.message, "The resourceVersion for the provided list is too old.");
+    let rejected = list(&mut cluster, exactly).unwrap_err();
+    assert_eq!(rejected.message, "The resourceVersion for the provided list is too old.");
     let mut watch = Standalone::request(Verb::Watch, Kind::ConfigMap, "default", "");
     watch.options.resource_version = Some(5);
     let compacted = cluster.store().compacted();
@@ -77,8 +77,8 @@ fn a_page_of_a_list_that_is_gone_says_where_to_go_on() {
 }
 
 #[test]
-fn an_exact_list_is_of_the_past() {
-    let mut cluster = three();
+fn exact_list_reads_a_past_revision() {
+    let mut cluster = cluster_with_three_config_maps();
     let revision = cluster.revision().0;
     delete(&mut cluster, Kind::ConfigMap, "a", DeleteOptions::default()).unwrap();
     let options = |matching| Options {
@@ -94,25 +94,25 @@ fn an_exact_list_is_of_the_past() {
 
 #[test]
 fn options_that_do_not_fit_together_are_refused_word_for_word() {
-    let mut cluster = three();
-    let mut told = |options| list(&mut cluster, options).unwrap_err().message;
+    let mut cluster = cluster_with_three_config_maps();
+    let mut error_for = |options| list(&mut cluster, options).unwrap_err().message;
     let exact = Some(VersionMatch::Exact);
     assert_eq!(
-        told(Options { resource_version_match: exact, ..Options::default() }),
+        error_for(Options { resource_version_match: exact, ..Options::default() }),
         "ListOptions.meta.k8s.io \"\" is invalid: resourceVersionMatch: Forbidden: resourceVersionMatch is forbidden unless \
          resourceVersion is provided"
     );
     assert_eq!(
-        told(Options { resource_version_match: exact, resource_version: Some(0), ..Options::default() }),
+        error_for(Options { resource_version_match: exact, resource_version: Some(0), ..Options::default() }),
         "ListOptions.meta.k8s.io \"\" is invalid: resourceVersionMatch: Forbidden: resourceVersionMatch \"exact\" is \
          forbidden for resourceVersion \"0\""
     );
     assert_eq!(
-        told(Options { send_initial_events: Some(true), ..Options::default() }),
+        error_for(Options { send_initial_events: Some(true), ..Options::default() }),
         "ListOptions.meta.k8s.io \"\" is invalid: sendInitialEvents: Forbidden: sendInitialEvents is forbidden for list"
     );
     assert_eq!(
-        told(Options { continue_token: Some("%".into()), ..Options::default() }),
+        error_for(Options { continue_token: Some("%".into()), ..Options::default() }),
         "invalid continue token: continue key is not valid: illegal base64 data at input byte 0"
     );
     let ahead = list(&mut cluster, Options { resource_version: Some(9_999), ..Options::default() }).unwrap_err();
@@ -122,12 +122,12 @@ fn options_that_do_not_fit_together_are_refused_word_for_word() {
 }
 
 #[test]
-fn a_watch_may_begin_with_what_there_is_and_says_where_that_ends() {
-    let mut cluster = three();
+fn initial_events_end_with_a_bookmark() {
+    let mut cluster = cluster_with_three_config_maps();
     let mut watch = Standalone::request(Verb::Watch, Kind::ConfigMap, "default", "");
     watch.options.send_initial_events = Some(true);
     assert_eq!(
-        refusal(cluster.call(watch.clone())),
+        rejection(cluster.call(watch.clone())),
         "ListOptions.meta.k8s.io \"\" is invalid: resourceVersionMatch: Forbidden: sendInitialEvents requires setting \
          resourceVersionMatch to NotOlderThan"
     );
@@ -147,13 +147,13 @@ fn a_watch_may_begin_with_what_there_is_and_says_where_that_ends() {
 }
 
 #[test]
-fn a_put_creates_only_what_may_be_created_so() {
+fn create_on_update_depends_on_the_kind() {
     let mut cluster = cluster();
     let put = |kind, manifest: Value| {
         let name = manifest["metadata"]["name"].as_str().unwrap().to_owned();
         Standalone::request(Verb::Update, kind, "default", &name).body(Body::Manifest(manifest))
     };
-    assert_eq!(refusal(cluster.call(put(Kind::ConfigMap, config("x")))), "configmaps \"x\" not found");
+    assert_eq!(rejection(cluster.call(put(Kind::ConfigMap, config("x")))), "configmaps \"x\" not found");
     let lease = json!({"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "x"}, "spec": {}});
     assert!(cluster.call(put(Kind::Lease, lease)).is_ok());
 }
@@ -177,12 +177,12 @@ fn an_eviction_is_charged_to_the_budget() {
         let request = Standalone::request(Verb::Create, Kind::Pod, "default", name).part(Subresource::Eviction);
         cluster.call(request.body(Body::Delete(DeleteOptions::default())))
     };
-    let refused = evict("one").unwrap_err();
+    let rejected = evict("one").unwrap_err();
     assert_eq!(
-        (refused.code, &*refused.message),
+        (rejected.code, &*rejected.message),
         (429, "Cannot evict pod as it would violate the pod's disruption budget.")
     );
-    let details = refused.details.unwrap();
+    let details = rejected.details.unwrap();
     assert_eq!(details.causes[0].message, "The disruption budget web is still being processed by the server.");
     assert_eq!(details.retry_after_seconds, Some(10));
     let status = json!({"status": {"observedGeneration": 1, "disruptionsAllowed": 1, "currentHealthy": 2, "desiredHealthy": 1,
@@ -194,9 +194,9 @@ fn an_eviction_is_charged_to_the_budget() {
         cluster.call(request.body(Body::Delete(DeleteOptions::default())))
     };
     evict("one").unwrap();
-    let refused = evict("two").unwrap_err();
+    let rejected = evict("two").unwrap_err();
     assert_eq!(
-        refused.details.unwrap().causes[0].message,
+        rejected.details.unwrap().causes[0].message,
         "The disruption budget web needs 1 healthy pods and has 2 currently"
     );
     let budget = cluster.get(Kind::PodDisruptionBudget, "default", "web").unwrap().to_value();
@@ -204,8 +204,8 @@ fn an_eviction_is_charged_to_the_budget() {
 }
 
 #[test]
-fn a_dry_run_creates_nothing_and_sees_what_is_there() {
-    let mut cluster = three();
+fn dry_run_changes_nothing_but_detects_existing_objects() {
+    let mut cluster = cluster_with_three_config_maps();
     let dry = |name: &str| {
         let mut request =
             Standalone::request(Verb::Create, Kind::ConfigMap, "default", "").body(Body::Manifest(config(name)));
@@ -214,7 +214,7 @@ fn a_dry_run_creates_nothing_and_sees_what_is_there() {
     };
     assert!(cluster.call(dry("new")).is_ok());
     assert!(cluster.get(Kind::ConfigMap, "default", "new").is_none());
-    assert_eq!(refusal(cluster.call(dry("a"))), "configmaps \"a\" already exists");
+    assert_eq!(rejection(cluster.call(dry("a"))), "configmaps \"a\" already exists");
     let mut gone =
         Standalone::request(Verb::Delete, Kind::ConfigMap, "default", "a").body(Body::Delete(DeleteOptions::default()));
     gone.options.dry_run = true;

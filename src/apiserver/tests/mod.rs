@@ -1,4 +1,4 @@
-//! Requests and their answers.
+//! End-to-end tests of the API server, and their shared helpers.
 
 mod changes;
 mod custom_resources;
@@ -35,7 +35,7 @@ fn object(outcome: Outcome) -> Object {
     outcome.unwrap().object().unwrap().clone()
 }
 
-fn refusal(outcome: Outcome) -> String {
+fn rejection(outcome: Outcome) -> String {
     outcome.unwrap_err().message
 }
 
@@ -85,23 +85,23 @@ fn a_pod_lives_from_creation_to_deletion() {
     let watch = Standalone::request(Verb::Watch, Kind::Pod, "", "");
     let mut watch = watch;
     watch.options.field_selector = Some("spec.nodeName=n1".into());
-    let (ticket, _) = cluster.call_as("kubelet n1", watch);
+    let (call_id, _) = cluster.call_as("kubelet n1", watch);
     assert!(cluster.take_watched().is_empty());
     bind(&mut cluster, "web", "n1").unwrap();
     assert_eq!(
-        refusal(bind(&mut cluster, "web", "n2")),
+        rejection(bind(&mut cluster, "web", "n2")),
         "Operation cannot be fulfilled on pods/binding \"web\": pod web is already assigned to node \"n1\""
     );
-    let told = cluster.take_watched();
-    assert_eq!((told.len(), told[0].0, told[0].1[0].kind), (1, ticket, WatchEventKind::Added));
+    let actual = cluster.take_watched();
+    assert_eq!((actual.len(), actual[0].0, actual[0].1[0].kind), (1, call_id, WatchEventKind::Added));
     let mut running = cluster.get(Kind::Pod, "default", "web").unwrap();
     if let Object::Pod(pod) = &mut running {
         Arc::make_mut(pod).status_mut().phase = Some("Running".into());
     }
     let status = Standalone::request(Verb::Patch, Kind::Pod, "default", "web").part(Subresource::Status);
-    let answered = object(cluster.call(status.body(Body::StatusOf(running)))).to_value();
-    assert_eq!(answered["status"]["phase"], "Running");
-    assert_eq!(answered["status"]["conditions"][0]["type"], "PodScheduled");
+    let response = object(cluster.call(status.body(Body::StatusOf(running)))).to_value();
+    assert_eq!(response["status"]["phase"], "Running");
+    assert_eq!(response["status"]["conditions"][0]["type"], "PodScheduled");
     let deleted = object(delete(&mut cluster, Kind::Pod, "web", DeleteOptions::default()));
     assert_eq!(deleted.meta().deletion_grace_period_seconds, Some(30));
     assert_eq!(deleted.meta().generation, Some(2));
@@ -111,8 +111,8 @@ fn a_pod_lives_from_creation_to_deletion() {
     assert!(cluster.get(Kind::Pod, "default", "web").is_none());
     let kinds: Vec<_> = cluster.take_watched().iter().map(|(_, events)| events[0].kind).collect();
     assert_eq!(kinds, [WatchEventKind::Modified, WatchEventKind::Modified, WatchEventKind::Deleted]);
-    let actors: Vec<_> = cluster.trace().iter().map(|(_, cause)| cause.verb).rev().take(4).collect();
-    assert_eq!(actors, ["delete", "delete", "patch status", "bind"]);
+    let verbs: Vec<_> = cluster.trace().iter().map(|(_, cause)| cause.verb).rev().take(4).collect();
+    assert_eq!(verbs, ["delete", "delete", "patch status", "bind"]);
 }
 
 #[test]
@@ -120,18 +120,18 @@ fn invalid_pods_are_refused_word_for_word() {
     let mut cluster = cluster();
     let mut named = pod("Bad_Name");
     named["metadata"]["name"] = "Bad_Name".into();
-    assert!(refusal(create(&mut cluster, named)).starts_with(
+    assert!(rejection(create(&mut cluster, named)).starts_with(
         "Pod \"Bad_Name\" is invalid: metadata.name: Invalid value: \"Bad_Name\": a lowercase RFC 1123 subdomain must"
     ));
     let empty = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "empty"}, "spec": {"containers": []}});
-    assert_eq!(refusal(create(&mut cluster, empty)), "Pod \"empty\" is invalid: spec.containers: Required value");
+    assert_eq!(rejection(create(&mut cluster, empty)), "Pod \"empty\" is invalid: spec.containers: Required value");
     let many = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "many"}, "spec": {"restartPolicy": "Sometimes", "containers": [
         {"name": "app", "image": ""},
         {"name": "app", "image": "nginx:1.27", "imagePullPolicy": "Never2", "ports": [{"containerPort": 70000}, {"containerPort": 80, "protocol": "HTTP"}]}]}});
     let causes = create(&mut cluster, many).unwrap_err().details.unwrap().causes;
-    let told: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    let actual: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
     assert_eq!(
-        told,
+        actual,
         [
             "spec.containers[0].image: Required value",
             "spec.containers[1].ports[0].containerPort: Invalid value: 70000: must be between 1 and 65535, inclusive",
@@ -144,9 +144,9 @@ fn invalid_pods_are_refused_word_for_word() {
     let resources = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "qty"}, "spec": {"containers": [
         {"name": "app", "image": "nginx:1.27", "resources": {"requests": {"cpu": 2}, "limits": {"cpu": 1, "memory": -1}}}]}});
     let causes = create(&mut cluster, resources).unwrap_err().details.unwrap().causes;
-    let told: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    let actual: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
     assert_eq!(
-        told,
+        actual,
         [
             "spec.containers[0].resources.limits[memory]: Invalid value: \"-1\": must be greater than or equal to 0",
             "spec.containers[0].resources.requests: Invalid value: \"2\": must be less than or equal to cpu limit of 1",
@@ -157,9 +157,9 @@ fn invalid_pods_are_refused_word_for_word() {
         "volumes": [{"name": "a"}, {"name": "a", "emptyDir": {}}],
         "containers": [{"name": "app", "image": "nginx:1.27", "volumeMounts": [{"name": "b", "mountPath": ""}]}]}});
     let causes = create(&mut cluster, volumes).unwrap_err().details.unwrap().causes;
-    let told: Vec<_> = causes.iter().skip(1).map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+    let actual: Vec<_> = causes.iter().skip(1).map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
     assert_eq!(
-        told,
+        actual,
         [
             "spec.volumes[1].name: Duplicate value: \"a\"",
             "spec.containers[0].volumeMounts[0].name: Not found: \"b\"",
@@ -169,25 +169,25 @@ fn invalid_pods_are_refused_word_for_word() {
 }
 
 #[test]
-fn manifests_that_cannot_be_read_are_refused_in_the_words_of_go() {
+fn undecodable_manifests_are_rejected_with_go_messages() {
     let mut cluster = cluster();
     let mut typo = pod("typo");
     typo["spec"]["containers"][0]["imagePulPolicy"] = "Always".into();
     typo["spec"]["contaners"] = json!([]);
     assert_eq!(
-        refusal(create(&mut cluster, typo)),
+        rejection(create(&mut cluster, typo)),
         "Pod in version \"v1\" cannot be handled as a Pod: strict decoding error: unknown field \"spec.containers[0].imagePulPolicy\", unknown field \"spec.contaners\""
     );
     let mut types = deployment("types");
     types["spec"]["replicas"] = "three".into();
     assert_eq!(
-        refusal(create(&mut cluster, types)),
+        rejection(create(&mut cluster, types)),
         "Deployment in version \"v1\" cannot be handled as a Deployment: json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32"
     );
     let mut lots = pod("qty");
     lots["spec"]["containers"][0]["resources"] = json!({"requests": {"cpu": "lots"}});
     assert_eq!(
-        refusal(create(&mut cluster, lots)),
+        rejection(create(&mut cluster, lots)),
         "Pod in version \"v1\" cannot be handled as a Pod: quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
     );
 }
@@ -196,24 +196,24 @@ fn manifests_that_cannot_be_read_are_refused_in_the_words_of_go() {
 fn names_and_revisions_must_agree() {
     let mut cluster = cluster();
     let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one"}, "data": {"a": "b"}});
-    let made = object(create(&mut cluster, map.clone()));
-    assert_eq!(refusal(create(&mut cluster, map)), "configmaps \"one\" already exists");
+    let created = object(create(&mut cluster, map.clone()));
+    assert_eq!(rejection(create(&mut cluster, map)), "configmaps \"one\" already exists");
     let get = |name| Standalone::request(Verb::Get, Kind::Pod, "default", name);
-    assert_eq!(refusal(cluster.call(get("nobody"))), "pods \"nobody\" not found");
-    let mut stale = made.clone();
+    assert_eq!(rejection(cluster.call(get("nobody"))), "pods \"nobody\" not found");
+    let mut stale = created.clone();
     stale.meta_mut().resource_version = Some("1".into());
     let update = Standalone::request(Verb::Update, Kind::ConfigMap, "default", "one").body(Body::Object(stale));
     assert_eq!(
-        refusal(cluster.call(update)),
+        rejection(cluster.call(update)),
         "Operation cannot be fulfilled on configmaps \"one\": the object has been modified; please apply your changes to the latest version and try again"
     );
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "default"}});
-    assert_eq!(refusal(create(&mut cluster, namespace)), "namespaces \"default\" already exists");
+    assert_eq!(rejection(create(&mut cluster, namespace)), "namespaces \"default\" already exists");
     let system = delete(&mut cluster, Kind::Namespace, "kube-system", DeleteOptions::default());
-    assert_eq!(refusal(system), "namespaces \"kube-system\" is forbidden: this namespace may not be deleted");
+    assert_eq!(rejection(system), "namespaces \"kube-system\" is forbidden: this namespace may not be deleted");
     let elsewhere =
         Standalone::request(Verb::Create, Kind::Pod, "no-such-namespace", "").body(Body::Manifest(pod("x")));
-    assert_eq!(refusal(cluster.call(elsewhere)), "namespaces \"no-such-namespace\" not found");
+    assert_eq!(rejection(cluster.call(elsewhere)), "namespaces \"no-such-namespace\" not found");
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn patches_of_every_kind() {
     assert_eq!(patched["metadata"]["generation"], 2);
     let test = json!([{"op": "test", "path": "/spec/replicas", "value": 5}, {"op": "replace", "path": "/spec/replicas", "value": 2}]);
     assert_eq!(
-        refusal(cluster.call(patch(Kind::Deployment, "web", PatchType::Json, test))),
+        rejection(cluster.call(patch(Kind::Deployment, "web", PatchType::Json, test))),
         "the server rejected our request due to an error in our request"
     );
     let same = json!({"spec": {"replicas": 1}});
@@ -238,9 +238,9 @@ fn patches_of_every_kind() {
     cluster.call(patch(Kind::Deployment, "web", PatchType::Merge, same)).unwrap();
     assert_eq!(cluster.revision(), revision);
     let two = json!({"spec": {"replicas": "two"}});
-    let refused = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, two)).unwrap_err();
+    let rejected = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, two)).unwrap_err();
     assert_eq!(
-        refused.details.unwrap().causes[0].message,
+        rejected.details.unwrap().causes[0].message,
         "Invalid value: \"map[spec:map[replicas:two]]\": unrecognized type: int32"
     );
     let conversions = [
@@ -248,14 +248,14 @@ fn patches_of_every_kind() {
         (json!({"metadata": {"labels": "web"}}), "cannot restore map from string"),
         (json!({"spec": {"template": "nginx"}}), "cannot restore struct from: string"),
     ];
-    for (wrong, says) in conversions {
-        let refused = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, wrong)).unwrap_err();
-        assert!(refused.message.ends_with(says), "{}", refused.message);
+    for (wrong, expected) in conversions {
+        let rejected = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, wrong)).unwrap_err();
+        assert!(rejected.message.ends_with(expected), "{}", rejected.message);
     }
     let selector = json!({"spec": {"selector": {"matchLabels": {"app": "other"}}}});
-    let refused = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, selector)).unwrap_err();
+    let rejected = cluster.call(patch(Kind::Deployment, "web", PatchType::Strategic, selector)).unwrap_err();
     assert_eq!(
-        refused.message,
+        rejected.message,
         "Deployment.apps \"web\" is invalid: [spec.template.metadata.labels: Invalid value: {\"app\":\"web\"}: `selector` does not match template `labels`, spec.selector: Invalid value: {\"matchLabels\":{\"app\":\"other\"}}: field is immutable]"
     );
 }
@@ -270,7 +270,7 @@ fn finalizers_hold_an_object_back() {
     assert_eq!(held.meta().deletion_grace_period_seconds, Some(0));
     let add = json!([{"op": "add", "path": "/metadata/finalizers/-", "value": "example.com/c"}]);
     assert_eq!(
-        refusal(cluster.call(patch(Kind::ConfigMap, "held", PatchType::Json, add))),
+        rejection(cluster.call(patch(Kind::ConfigMap, "held", PatchType::Json, add))),
         "ConfigMap \"held\" is invalid: metadata.finalizers: Forbidden: no new finalizers can be added if the object is being deleted, found new finalizers []string{\"example.com/c\"}"
     );
     let none = json!({"metadata": {"finalizers": []}});
@@ -279,15 +279,15 @@ fn finalizers_hold_an_object_back() {
 }
 
 #[test]
-fn a_quota_counts_what_it_lets_in() {
+fn quota_is_charged_on_admission() {
     let mut cluster = cluster();
     let quota = json!({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "compute"}, "spec": {"hard": {"requests.cpu": "1", "pods": "1"}}});
-    let made = object(create(&mut cluster, quota));
+    let created = object(create(&mut cluster, quota));
     assert!(
-        refusal(create(&mut cluster, pod("early")))
+        rejection(create(&mut cluster, pod("early")))
             .ends_with("is forbidden: status unknown for quota: compute, resources: pods")
     );
-    let mut counted = made.clone();
+    let mut counted = created.clone();
     if let Object::ResourceQuota(quota) = &mut counted {
         let quota = Arc::make_mut(quota);
         let hard = quota.spec.as_ref().unwrap().hard.clone();
@@ -296,19 +296,19 @@ fn a_quota_counts_what_it_lets_in() {
     let status = Standalone::request(Verb::Update, Kind::ResourceQuota, "default", "compute").part(Subresource::Status);
     cluster.call(status.body(Body::Object(counted))).unwrap();
     assert_eq!(
-        refusal(create(&mut cluster, pod("bare"))),
+        rejection(create(&mut cluster, pod("bare"))),
         "pods \"bare\" is forbidden: failed quota: compute: must specify requests.cpu for: app"
     );
-    let asking = |name: &str, cpu: &str| {
+    let pod_requesting = |name: &str, cpu: &str| {
         let mut pod = pod(name);
         pod["spec"]["containers"][0]["resources"] = json!({"requests": {"cpu": cpu}});
         pod
     };
-    create(&mut cluster, asking("fits", "600m")).unwrap();
+    create(&mut cluster, pod_requesting("fits", "600m")).unwrap();
     let used = cluster.get(Kind::ResourceQuota, "default", "compute").unwrap().to_value()["status"]["used"].clone();
     assert_eq!(used, json!({"pods": "1", "requests.cpu": "600m"}));
     assert_eq!(
-        refusal(create(&mut cluster, asking("over", "500m"))),
+        rejection(create(&mut cluster, pod_requesting("over", "500m"))),
         "pods \"over\" is forbidden: exceeded quota: compute, requested: pods=1,requests.cpu=500m, used: pods=1,requests.cpu=600m, limited: pods=1,requests.cpu=1"
     );
 }
@@ -323,11 +323,11 @@ fn services_get_addresses_and_ports() {
     let one = object(create(&mut cluster, service("one", json!({"port": 80, "nodePort": 30080})))).to_value();
     assert!(one["spec"]["clusterIP"].as_str().unwrap().starts_with("10."));
     assert_eq!(
-        refusal(create(&mut cluster, service("two", json!({"port": 80, "nodePort": 30080})))),
+        rejection(create(&mut cluster, service("two", json!({"port": 80, "nodePort": 30080})))),
         "Service \"two\" is invalid: spec.ports[0].nodePort: Invalid value: 30080: provided port is already allocated"
     );
     assert_eq!(
-        refusal(create(&mut cluster, service("three", json!({"port": 80, "nodePort": 29999})))),
+        rejection(create(&mut cluster, service("three", json!({"port": 80, "nodePort": 29999})))),
         "Service \"three\" is invalid: spec.ports[0].nodePort: Invalid value: 29999: provided port is not in the valid range. The range of valid ports is 30000-32767"
     );
     let four = object(create(&mut cluster, service("four", json!({"port": 443})))).to_value();
@@ -364,22 +364,22 @@ fn events_live_for_an_hour_by_their_lease() {
 }
 
 #[test]
-fn a_pod_that_may_not_change_so_is_shown_the_difference() {
+fn forbidden_pod_update_reports_a_diff() {
     let mut cluster = cluster();
     create(&mut cluster, pod("fixed")).unwrap();
     let grace = json!({"spec": {"terminationGracePeriodSeconds": 5}});
-    let refused = refusal(cluster.call(patch(Kind::Pod, "fixed", PatchType::Strategic, grace)));
-    let difference = |refused: &str| refused.split_once('\n').unwrap().1.to_owned();
+    let rejected = rejection(cluster.call(patch(Kind::Pod, "fixed", PatchType::Strategic, grace)));
+    let difference = |rejected: &str| rejected.split_once('\n').unwrap().1.to_owned();
     assert_eq!(
-        difference(&refused),
+        difference(&rejected),
         "@@ -134,7 +134,7 @@\n  ],\n  \"EphemeralContainers\": null,\n  \"RestartPolicy\": \"Always\",\n\
          - \"TerminationGracePeriodSeconds\": 30,\n+ \"TerminationGracePeriodSeconds\": 5,\n  \"ActiveDeadlineSeconds\": null,\n\x20 \
          \"DNSPolicy\": \"ClusterFirst\",\n  \"NodeSelector\": null,\n"
     );
     let command = json!({"spec": {"containers": [{"name": "app", "command": ["sleep"]}]}});
-    let refused = refusal(cluster.call(patch(Kind::Pod, "fixed", PatchType::Strategic, command)));
+    let rejected = rejection(cluster.call(patch(Kind::Pod, "fixed", PatchType::Strategic, command)));
     assert_eq!(
-        difference(&refused),
+        difference(&rejected),
         "@@ -93,7 +93,9 @@\n   {\n    \"Name\": \"app\",\n    \"Image\": \"nginx:1.27\",\n-   \"Command\": null,\n\
          +   \"Command\": [\n+    \"sleep\"\n+   ],\n    \"Args\": null,\n    \"WorkingDir\": \"\",\n    \"Ports\": null,\n"
     );

@@ -1,42 +1,42 @@
-//! Objects with many faults, and what a real API server says of them.
+//! Compares validation errors with those recorded from a real API server.
 
 use super::{cluster, create};
 use podlab_model::yaml;
 
 const RECORDED: &str = include_str!("refusals.yaml");
 
-/// The faults that a document begins with: one `#!` each, and ` |` for a line that goes on.
+/// The expected errors at the top of a document: each starts with `#!`, and ` |` marks a continuation line.
 fn recorded(document: &str) -> Vec<String> {
-    let mut faults: Vec<String> = Vec::new();
+    let mut errors: Vec<String> = Vec::new();
     for line in document.lines().filter_map(|line| line.strip_prefix("#! ")) {
-        match (line.strip_prefix(" |"), faults.last_mut()) {
+        match (line.strip_prefix(" |"), errors.last_mut()) {
             (Some(rest), Some(last)) => *last += &format!("\n |{rest}"),
-            _ => faults.push(line.to_owned()),
+            _ => errors.push(line.to_owned()),
         }
     }
-    faults
+    errors
 }
 
 #[test]
 fn objects_are_refused_as_by_a_real_api_server() {
-    let mut wrong = String::new();
+    let mut mismatches = String::new();
     for text in RECORDED.split("\n---\n").skip(1) {
         let manifest = yaml::read("refusals.yaml", text).unwrap().remove(0).value;
         let status = create(&mut cluster(), manifest.clone()).unwrap_err();
         let causes = status.details.map(|details| details.causes).unwrap_or_default();
-        let told: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+        let actual: Vec<_> = causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
         let recorded = recorded(text);
-        if told != recorded {
+        if actual != recorded {
             let (name, kind) = (&manifest["metadata"]["name"], &manifest["kind"]);
-            wrong += &format!("{kind} {name}: {}\n", if told.is_empty() { &status.message } else { "" });
+            mismatches += &format!("{kind} {name}: {}\n", if actual.is_empty() { &status.message } else { "" });
             let only_in = |these: &[String], those: &[String], sign: char| -> String {
                 these.iter().filter(|line| !those.contains(line)).map(|line| format!("{sign} {line}\n")).collect()
             };
-            let lines = only_in(&recorded, &told, '-') + &only_in(&told, &recorded, '+');
-            // The same in another order is shown whole.
-            let lines = if lines.is_empty() { format!("{}\n", told.join("\n")) } else { lines };
-            wrong += &lines;
+            let lines = only_in(&recorded, &actual, '-') + &only_in(&actual, &recorded, '+');
+            // If only the order differs, print all errors.
+            let lines = if lines.is_empty() { format!("{}\n", actual.join("\n")) } else { lines };
+            mismatches += &lines;
         }
     }
-    assert!(wrong.is_empty(), "recorded -, podlab +\n{wrong}");
+    assert!(mismatches.is_empty(), "recorded -, podlab +\n{mismatches}");
 }

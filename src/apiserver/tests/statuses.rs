@@ -1,8 +1,8 @@
-//! What is reported and decided about objects. The expected texts are those of a real control plane.
+//! Tests of the `status` and `approval` subresources. The expected messages are those of a real control plane.
 
 use serde_json::{Value, json};
 
-use super::{cluster, create, deployment, object, patch, refusal};
+use super::{cluster, create, deployment, object, patch, rejection};
 use crate::standalone::Standalone;
 use crate::{PatchType, Subresource};
 use podlab_model::Kind;
@@ -10,7 +10,7 @@ use podlab_model::Kind;
 const REQUEST: &str =
     "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==";
 
-fn report(cluster: &mut Standalone, kind: Kind, name: &str, status: Value) -> crate::Outcome {
+fn patch_status(cluster: &mut Standalone, kind: Kind, name: &str, status: Value) -> crate::Outcome {
     cluster.call(patch(kind, name, PatchType::Merge, json!({"status": status})).part(Subresource::Status))
 }
 
@@ -20,23 +20,27 @@ fn numbers_in_a_status_agree() {
     create(&mut cluster, deployment("w")).unwrap();
     let wrong = json!({"updatedReplicas": 9, "availableReplicas": 9, "collisionCount": -1, "observedGeneration": -3});
     assert_eq!(
-        refusal(report(&mut cluster, Kind::Deployment, "w", wrong)),
+        rejection(patch_status(&mut cluster, Kind::Deployment, "w", wrong)),
         "Deployment.apps \"w\" is invalid: [status.observedGeneration: Invalid value: -3: must be greater than or equal to 0, \
          status.collisionCount: Invalid value: -1: must be greater than or equal to 0, \
          status.updatedReplicas: Invalid value: 9: cannot be greater than status.replicas, \
          status.availableReplicas: Invalid value: 9: cannot be greater than status.replicas, \
          status.availableReplicas: Invalid value: 9: cannot be greater than readyReplicas]"
     );
-    report(&mut cluster, Kind::Deployment, "w", json!({"replicas": 3, "readyReplicas": 2})).unwrap();
+    patch_status(&mut cluster, Kind::Deployment, "w", json!({"replicas": 3, "readyReplicas": 2})).unwrap();
 }
 
 #[test]
-fn a_pod_has_one_address_among_its_addresses() {
+fn pod_ip_overrides_conflicting_pod_ips() {
     let mut cluster = cluster();
     create(&mut cluster, super::pod("p")).unwrap();
-    let told =
-        object(report(&mut cluster, Kind::Pod, "p", json!({"podIP": "10.1.1.1", "podIPs": [{"ip": "10.1.1.2"}]})));
-    assert_eq!(told.to_value()["status"]["podIPs"], json!([{"ip": "10.1.1.1"}]));
+    let updated = object(patch_status(
+        &mut cluster,
+        Kind::Pod,
+        "p",
+        json!({"podIP": "10.1.1.1", "podIPs": [{"ip": "10.1.1.2"}]}),
+    ));
+    assert_eq!(updated.to_value()["status"]["podIPs"], json!([{"ip": "10.1.1.1"}]));
 }
 
 #[test]
@@ -44,8 +48,8 @@ fn a_request_for_a_certificate_is_decided_once() {
     let mut cluster = cluster();
     let manifest = json!({"apiVersion": "certificates.k8s.io/v1", "kind": "CertificateSigningRequest", "metadata": {"name": "ann"},
         "spec": {"signerName": "example.com/own", "usages": ["client auth"], "request": REQUEST, "username": "someone else"}});
-    let asked = object(create(&mut cluster, manifest)).to_value();
-    assert_ne!(asked["spec"]["username"], "someone else");
+    let created = object(create(&mut cluster, manifest)).to_value();
+    assert_ne!(created["spec"]["username"], "someone else");
     let mut decide = |types: &[&str]| {
         let conditions: Vec<_> = types.iter().map(|type_| json!({"type": type_, "status": "True"})).collect();
         let patch = patch(
@@ -59,7 +63,7 @@ fn a_request_for_a_certificate_is_decided_once() {
     let approved = object(decide(&["Approved"])).to_value();
     assert!(approved["status"]["conditions"][0]["lastUpdateTime"].is_string());
     assert_eq!(
-        refusal(decide(&["Denied"])),
+        rejection(decide(&["Denied"])),
         "CertificateSigningRequest.certificates.k8s.io \"ann\" is invalid: status.conditions: Forbidden: updates may not remove a \
          condition of type \"Approved\""
     );

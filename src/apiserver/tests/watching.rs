@@ -1,8 +1,8 @@
-//! Watches: from a revision, by selector, until they end.
+//! Tests of watches: start revisions, selectors and timeouts.
 
 use serde_json::json;
 
-use super::{cluster, create, delete, patch, pod, refusal};
+use super::{cluster, create, delete, patch, pod, rejection};
 use crate::standalone::Standalone;
 use crate::{DeleteOptions, PatchType, Reason, Verb, WatchEventKind};
 use podlab_engine::SimTime;
@@ -17,23 +17,23 @@ fn watch(from: Option<u64>, labels: Option<&str>) -> crate::Request {
 }
 
 fn kinds(cluster: &mut Standalone) -> Vec<(WatchEventKind, String)> {
-    let told = cluster.take_watched().into_iter().flat_map(|(_, events)| events);
-    told.map(|event| (event.kind, event.object.name().to_owned())).collect()
+    let received = cluster.take_watched().into_iter().flat_map(|(_, events)| events);
+    received.map(|event| (event.kind, event.object.name().to_owned())).collect()
 }
 
 #[test]
-fn a_watch_tells_what_it_missed() {
+fn watch_replays_missed_events() {
     let mut cluster = cluster();
     let from = cluster.revision().0;
     create(&mut cluster, pod("a")).unwrap();
     create(&mut cluster, pod("b")).unwrap();
     delete(&mut cluster, Kind::Pod, "a", DeleteOptions::default()).unwrap();
     cluster.call(watch(Some(from), None)).unwrap();
-    let told = cluster.take_watched().remove(0).1;
+    let received = cluster.take_watched().remove(0).1;
     let expected = [WatchEventKind::Added, WatchEventKind::Added, WatchEventKind::Deleted];
-    assert_eq!(told.iter().map(|event| event.kind).collect::<Vec<_>>(), expected);
-    assert_eq!(told[2].object.meta().revision(), told[2].revision);
-    assert_eq!(cluster.trace().get(told[2].cause).map(|cause| cause.verb), Some("delete"));
+    assert_eq!(received.iter().map(|event| event.kind).collect::<Vec<_>>(), expected);
+    assert_eq!(received[2].object.meta().revision(), received[2].revision);
+    assert_eq!(cluster.trace().get(received[2].cause).map(|cause| cause.verb), Some("delete"));
     cluster.call(watch(Some(0), None)).unwrap();
     let ended = (WatchEventKind::Bookmark, String::new());
     assert_eq!(kinds(&mut cluster), [(WatchEventKind::Added, "b".to_owned()), ended]);
@@ -44,14 +44,14 @@ fn objects_come_and_go_with_their_labels() {
     let mut cluster = cluster();
     create(&mut cluster, pod("a")).unwrap();
     cluster.call(watch(Some(0), Some("app=x"))).unwrap();
-    // Nothing was there; that is told too.
+    // The initial bookmark is sent even if no object matches.
     assert_eq!(kinds(&mut cluster), [(WatchEventKind::Bookmark, String::new())]);
     for labels in [json!({"app": "x"}), json!({"tier": "y"}), json!({"app": null})] {
         let change = json!({"metadata": {"labels": labels}});
         cluster.call(patch(Kind::Pod, "a", PatchType::Merge, change)).unwrap();
     }
-    let told: Vec<_> = kinds(&mut cluster).into_iter().map(|(kind, _)| kind).collect();
-    assert_eq!(told, [WatchEventKind::Added, WatchEventKind::Modified, WatchEventKind::Deleted]);
+    let received: Vec<_> = kinds(&mut cluster).into_iter().map(|(kind, _)| kind).collect();
+    assert_eq!(received, [WatchEventKind::Added, WatchEventKind::Modified, WatchEventKind::Deleted]);
 }
 
 #[test]
@@ -89,10 +89,10 @@ fn selectors_that_cannot_be_read_are_refused() {
     let mut cluster = cluster();
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     list.options.label_selector = Some("a in (b".into());
-    assert_eq!(refusal(cluster.call(list)), "unable to parse requirement: found '', expected: ',' or ')'");
+    assert_eq!(rejection(cluster.call(list)), "unable to parse requirement: found '', expected: ',' or ')'");
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     list.options.field_selector = Some("spec.nothing=1".into());
-    assert_eq!(refusal(cluster.call(list)), "field label not supported: spec.nothing");
+    assert_eq!(rejection(cluster.call(list)), "field label not supported: spec.nothing");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_list_may_ask_for_a_revision_that_is_not_there_yet() {
     let mut list = Standalone::request(Verb::List, Kind::Pod, "default", "");
     let ahead = cluster.revision().0 + 5;
     list.options.resource_version = Some(ahead);
-    let refused = cluster.call(list).unwrap_err();
-    assert_eq!((refused.code, cluster.now()), (504, SimTime::from_secs(3)));
-    assert_eq!(refused.message, format!("Timeout: Too large resource version: {ahead}, current: {}", ahead - 5));
+    let rejected = cluster.call(list).unwrap_err();
+    assert_eq!((rejected.code, cluster.now()), (504, SimTime::from_secs(3)));
+    assert_eq!(rejected.message, format!("Timeout: Too large resource version: {ahead}, current: {}", ahead - 5));
 }

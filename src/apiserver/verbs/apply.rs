@@ -1,92 +1,92 @@
-//! Server-side apply: what the configuration says is laid over the object, then stored as a creation or an update.
+//! The server-side apply handler: merges the configuration, then stores the result as a create or an update.
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/patch.go`, `applyPatcher`.
 
 use serde_json::Value;
 
-use crate::managed_fields::{self, Application, Ownership};
+use crate::managed_fields::{self, ApplyRequest, Ownership};
 use crate::request::FieldValidation;
 use crate::status::{Reason, Status};
 use crate::{decode, registry};
 use podlab_model::Object;
 
-use super::{Current, Step, Work, create, object_of, update};
+use super::{CurrentEntry, Step, WriteCtx, create, object_of, update};
 
-/// Applies a configuration.
-///
-/// # Errors
-/// What a stage answers that refuses it.
-pub(super) fn attempt(work: &mut Work<'_>, current: &Current, configuration: &Value) -> Result<Step, Box<Status>> {
-    let request = &work.inbound.request;
+pub(super) fn attempt(
+    ctx: &mut WriteCtx<'_>,
+    current: &CurrentEntry,
+    configuration: &Value,
+) -> Result<Step, Box<Status>> {
+    let request = &ctx.inbound.request;
     let old = object_of(current);
     let managers = match (&old, current) {
         (Some(old), Some(entry)) => entry.value.ownership().managers(old),
         _ => managed_fields::Managers::default(),
     };
-    let wanted = Application {
+    let apply_request = ApplyRequest {
         configuration,
         manager: request.options.field_manager.as_deref().unwrap_or_default(),
         force: request.options.force,
         kind: request.kind,
         subresource: crate::authorization::subresource_name(request.subresource),
-        now: work.now,
+        now: ctx.now,
     };
-    let (value, managers) = managed_fields::apply(old.as_ref(), managers, wanted)?;
-    check_duplicates(work)?;
-    let ownership = Ownership::known(&managers);
-    let object = decoded(work, value)?;
+    let (value, managers) = managed_fields::apply(old.as_ref(), managers, apply_request)?;
+    check_duplicates(ctx)?;
+    let ownership = Ownership::from_managers(&managers);
+    let object = decode_merged(ctx, value)?;
     match (current.as_deref(), &old) {
-        (Some(entry), Some(old)) => update::applied(work, entry, old, object, ownership),
+        (Some(entry), Some(old)) => update::from_apply(ctx, entry, old, object, ownership),
         _ => {
-            refuse_uid(work, configuration)?;
-            create::applied(object, ownership, work)
+            reject_uid(ctx, configuration)?;
+            create::from_apply(object, ownership, ctx)
         }
     }
 }
 
-fn decoded(work: &Work<'_>, value: Value) -> Result<Object, Box<Status>> {
-    let failed = |why: String| Box::new(Status::new(500, Reason::Unknown, why));
-    let (mut object, _) = decode::patched(work.inbound.request.kind, value)
+fn decode_merged(ctx: &WriteCtx<'_>, value: Value) -> Result<Object, Box<Status>> {
+    let failed = |detail: String| Box::new(Status::new(500, Reason::Unknown, detail));
+    let (mut object, _) = decode::patched(ctx.inbound.request.kind, value)
         .map_err(|error| failed(format!("failed to convert new typed object: {error}")))?;
     object.meta_mut().managed_fields = None;
-    // What is applied no longer falls back to its default.
-    registry::default(&mut object);
+    // Pruned fields revert to their defaults.
+    registry::apply_defaults(&mut object);
     Ok(object)
 }
 
-/// Fields that stand twice; unknown ones are refused in any case.
-fn check_duplicates(work: &mut Work<'_>) -> Result<(), Box<Status>> {
-    let options = &work.inbound.request.options;
-    let faults: Vec<_> = options
+/// Applies `fieldValidation` to duplicate fields; unknown fields are always rejected.
+fn check_duplicates(ctx: &mut WriteCtx<'_>) -> Result<(), Box<Status>> {
+    let options = &ctx.inbound.request.options;
+    let errors: Vec<_> = options
         .duplicate_fields
         .iter()
         .map(|path| format!("key \"{}\" already set in map", path.rsplit('.').next().unwrap_or(path)))
         .collect();
-    if faults.is_empty() {
+    if errors.is_empty() {
         return Ok(());
     }
-    let why = format!("yaml: unmarshal errors:\n  {}", faults.join("\n  "));
+    let detail = format!("yaml: unmarshal errors:\n  {}", errors.join("\n  "));
     match options.field_validation {
         FieldValidation::Strict => Err(Box::new(Status::bad_request(format!(
-            "error strict decoding patch: error converting YAML to JSON: {why}"
+            "error strict decoding patch: error converting YAML to JSON: {detail}"
         )))),
         FieldValidation::Warn => {
-            work.warnings.push(format!("error converting YAML to JSON: {why}").into());
+            ctx.warnings.push(format!("error converting YAML to JSON: {detail}").into());
             Ok(())
         }
         FieldValidation::Ignore => Ok(()),
     }
 }
 
-/// A configuration with a UID is about an object that is there.
-fn refuse_uid(work: &Work<'_>, configuration: &Value) -> Result<(), Box<Status>> {
-    let request = &work.inbound.request;
+/// A configuration with a UID cannot create an object.
+fn reject_uid(ctx: &WriteCtx<'_>, configuration: &Value) -> Result<(), Box<Status>> {
+    let request = &ctx.inbound.request;
     match configuration["metadata"]["uid"].as_str().filter(|uid| !uid.is_empty()) {
         None => Ok(()),
         Some(uid) => {
-            let why =
+            let detail =
                 format!("uid mismatch: the provided object specified uid {uid}, and no existing object was found");
-            Err(Box::new(Status::conflict(request.kind, &request.name, &why)))
+            Err(Box::new(Status::conflict(request.kind, &request.name, &detail)))
         }
     }
 }

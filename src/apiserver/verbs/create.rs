@@ -1,10 +1,11 @@
-//! Create. Source: `apiserver/pkg/endpoints/handlers/create.go`, `registry/rest/create.go`, `registry/generic/registry/store.go`.
+//! The `create` verb. Source: `apiserver/pkg/endpoints/handlers/create.go`, `registry/rest/create.go`,
+//! `registry/generic/registry/store.go`.
 
 use std::sync::Arc;
 
 use crate::admission;
 use crate::admission::resource_quota::{self, Charge};
-use crate::allocation::{self, Claims};
+use crate::allocation::{self, AllocationChanges};
 use crate::managed_fields::Ownership;
 use crate::request::Payload;
 use crate::status::Status;
@@ -13,104 +14,118 @@ use crate::{decode, registry, storage_key};
 use podlab_etcd::{Compare, Condition, KeyRange, Op, Revision, Txn};
 use podlab_model::{Kind, Object};
 
-use super::{Reply, Step, Work, Write};
+use super::{Reply, Step, Write, WriteCtx};
 
-/// What comes with an object that may be stored.
-struct Ready {
-    claims: Claims,
+/// The allocations and quota charges that an admitted object needs.
+struct Reservations {
+    allocations: AllocationChanges,
     charges: Vec<Charge>,
 }
 
-/// Takes a new object through every stage before etcd.
-///
-/// # Errors
-/// What a stage answers that refuses it.
-pub(crate) fn attempt(work: &mut Work<'_>) -> Result<Step, Box<Status>> {
-    let given = work.given.take();
-    let is_given = given.is_some();
-    let mut object = match given {
+/// Runs a new object through every stage before etcd.
+pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
+    let owned_body = ctx.owned_body.take();
+    let is_owned = owned_body.is_some();
+    let mut object = match owned_body {
         Some(object) => object,
-        None => decode::object(&work.inbound.request, work.warnings)?,
+        None => decode::object(&ctx.inbound.request, ctx.warnings)?,
     };
-    match prepare(&mut object, work) {
-        Ok((ownership, ready)) => store(object, ownership, ready, work),
+    match prepare(&mut object, ctx) {
+        Ok((ownership, reservations)) => build_txn(object, ownership, reservations, ctx),
         Err(status) => {
-            work.given = is_given.then_some(object);
+            ctx.owned_body = is_owned.then_some(object);
             Err(status)
         }
     }
 }
 
-/// What server-side apply makes where there was nothing.
-pub(super) fn applied(mut object: Object, ownership: Ownership, work: &mut Work<'_>) -> Result<Step, Box<Status>> {
-    check_names(&mut object, work)?;
-    let ready = admit(&mut object, work)?;
-    store(object, ownership, ready, work)
+/// Creates the object that server-side apply produced.
+pub(super) fn from_apply(
+    mut object: Object,
+    ownership: Ownership,
+    ctx: &mut WriteCtx<'_>,
+) -> Result<Step, Box<Status>> {
+    check_names(&mut object, ctx)?;
+    let reservations = admit(&mut object, ctx)?;
+    build_txn(object, ownership, reservations, ctx)
 }
 
-/// The stages before etcd.
-fn prepare(object: &mut Object, work: &mut Work<'_>) -> Result<(Ownership, Ready), Box<Status>> {
-    check_names(object, work)?;
-    registry::default(object);
-    let ownership = work.owns_new(object);
-    Ok((ownership, admit(object, work)?))
+/// Checks names, applies defaults, records field ownership and runs `admit`.
+fn prepare(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<(Ownership, Reservations), Box<Status>> {
+    check_names(object, ctx)?;
+    registry::apply_defaults(object);
+    let ownership = ctx.ownership_after_create(object);
+    Ok((ownership, admit(object, ctx)?))
 }
 
-/// The stages from admission on.
-fn admit(object: &mut Object, work: &mut Work<'_>) -> Result<Ready, Box<Status>> {
-    admission::mutate(object, None, &mut work.review())?;
-    work.check_escalation(object, None)?;
-    registry::fill_for_create(object.meta_mut(), work.now, work.random);
-    registry::gate(object, None, work.gates);
-    registry::prepare_for_create(object, work.now);
+/// Runs admission, validation, allocation and the quota check.
+fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Box<Status>> {
+    admission::mutate(object, None, &mut ctx.admission_ctx())?;
+    ctx.check_escalation(object, None)?;
+    registry::fill_for_create(object.meta_mut(), ctx.now, ctx.random);
+    registry::apply_feature_gates(object, None, ctx.gates);
+    registry::prepare_for_create(object, ctx.now);
     if let Object::CertificateSigningRequest(request) = object {
-        registry::certificate_signing_request::name_requester(Arc::make_mut(request), &work.inbound.request.user);
+        registry::certificate_signing_request::set_requester(Arc::make_mut(request), &ctx.inbound.request.user);
     }
     registry::validate(object)?;
-    work.warnings.extend(registry::warnings::about(object, None));
-    admission::validate(object, None, &mut work.review())?;
+    ctx.warnings.extend(registry::warnings::for_object(object, None));
+    admission::validate(object, None, &mut ctx.admission_ctx())?;
     if let Object::Pod(pod) = object {
-        Arc::make_mut(pod).spec = work.alike.stored_spec(pod);
+        Arc::make_mut(pod).spec = ctx.interner.intern_stored_spec(pod);
     }
-    let claims = match object {
-        Object::Service(service) => allocation::assign(Arc::make_mut(service), None, work.store, work.random)?,
-        _ => Claims::default(),
+    let allocations = match object {
+        Object::Service(service) => allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random)?,
+        _ => AllocationChanges::default(),
     };
-    let charges = resource_quota::charges(object, None, &work.review())
-        .map_err(|why| Box::new(Status::forbidden(object.kind(), object.name(), &why)))?;
-    Ok(Ready { claims, charges })
+    let charges = resource_quota::charges(object, None, &ctx.admission_ctx())
+        .map_err(|reason| Box::new(Status::forbidden(object.kind(), object.name(), &reason)))?;
+    Ok(Reservations { allocations, charges })
 }
 
-/// The transaction that creates the object.
-fn store(object: Object, ownership: Ownership, ready: Ready, work: &mut Work<'_>) -> Result<Step, Box<Status>> {
-    let Ready { claims, charges } = ready;
-    if work.is_dry_run() {
-        let key = storage_key::of(object.kind(), object.namespace(), object.name());
-        if work.store.get(&key).is_some() {
+fn build_txn(
+    object: Object,
+    ownership: Ownership,
+    reservations: Reservations,
+    ctx: &mut WriteCtx<'_>,
+) -> Result<Step, Box<Status>> {
+    let Reservations { allocations, charges } = reservations;
+    if ctx.is_dry_run() {
+        let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
+        if ctx.store.get(&key).is_some() {
             return Err(Box::new(Status::already_exists(object.kind(), object.name())));
         }
-        return Ok(Payload::Object(work.shown(object, &ownership)).into());
+        return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
     let key = object.key();
-    let is_generated = object.meta().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
-    let cause = work.record("create", &key, String::new);
-    let stored = storage_key::of(key.kind, &key.namespace, &key.name);
-    let lease = if key.kind == Kind::Event { work.lease } else { None };
-    let absent = Compare { key: stored.clone(), condition: Condition::ModRevision(Revision::NONE) };
-    let value = Stored::owned(Record::Object(object), cause, ownership);
-    let put = Op::Put { key: stored.clone(), value: value.clone(), lease };
+    let has_generated_name = object.meta().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
+    let cause = ctx.record_cause("create", &key, String::new);
+    let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
+    let lease = if key.kind == Kind::Event { ctx.lease } else { None };
+    let absent = Compare { key: etcd_key.clone(), condition: Condition::ModRevision(Revision::NONE) };
+    let value = Stored::with_ownership(Record::Object(object), cause, ownership);
+    let put = Op::Put { key: etcd_key.clone(), value: value.clone(), lease };
     let txn = Txn {
-        compare: std::iter::once(absent).chain(claims.compare()).collect(),
-        success: std::iter::once(put).chain(claims.ops(&key, cause)).collect(),
-        failure: vec![Op::Range { range: KeyRange::Key(stored.clone()), limit: None }],
+        compare: std::iter::once(absent).chain(allocations.compare()).collect(),
+        success: std::iter::once(put).chain(allocations.ops(&key, cause)).collect(),
+        failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
-    Ok(Write { txn, key: stored, object: key, is_generated, created: Some(value), reply: Reply::Written, charges }
-        .into())
+    Ok(Write {
+        txn,
+        key: etcd_key,
+        object: key,
+        has_generated_name,
+        created: Some(value),
+        reply: Reply::Written,
+        charges,
+    }
+    .into())
 }
 
-/// What the object says of its place must agree with the request. Source: `EnsureObjectNamespaceMatchesRequestNamespace`.
-fn check_names(object: &mut Object, work: &Work<'_>) -> Result<(), Box<Status>> {
-    let request = &work.inbound.request;
+/// Fills in the name and namespace from the request, and rejects a different namespace or a resourceVersion. Source:
+/// `EnsureObjectNamespaceMatchesRequestNamespace`.
+fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status>> {
+    let request = &ctx.inbound.request;
     if request.kind.is_namespaced() {
         let given = object.namespace();
         if given.is_empty() {

@@ -1,10 +1,10 @@
-//! Delete, and eviction, which is a delete that may be refused.
+//! The `delete` verb, with grace periods and finalizers. Evictions use it too.
 //!
 //! Source: `apiserver/pkg/registry/rest/delete.go`, `registry/generic/registry/store.go`, `pkg/registry/core/pod/strategy.go`.
 
 use std::sync::Arc;
 
-use crate::allocation::Claims;
+use crate::allocation::AllocationChanges;
 use crate::request::{Body, DeleteOptions, Payload, Propagation, Subresource};
 use crate::status::{Details, Reason, Status};
 use crate::stored::{Record, Stored};
@@ -17,63 +17,60 @@ use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Meta, Object, ObjectKey, Pod, time};
 
 use super::update::{self, Change};
-use super::{Current, Reply, Step, Work, Write, object_of};
+use super::{CurrentEntry, Reply, Step, Write, WriteCtx, object_of};
 
-const ORPHAN: &str = "orphan";
-const FOREGROUND: &str = "foregroundDeletion";
-const CUSTOM_CLEANUP: &str = "customresourcecleanup.apiextensions.k8s.io";
+const ORPHAN_FINALIZER: &str = "orphan";
+const FOREGROUND_FINALIZER: &str = "foregroundDeletion";
+const CRD_CLEANUP_FINALIZER: &str = "customresourcecleanup.apiextensions.k8s.io";
 
-/// Deletes an object, at once or step by step.
-///
-/// # Errors
-/// What a stage answers that refuses it.
-pub(crate) fn attempt(work: &mut Work<'_>, current: &Current) -> Result<Step, Box<Status>> {
-    let none = DeleteOptions::default();
-    let options = match &work.inbound.request.body {
+/// Removes an object, or marks it as terminating if it has a grace period or finalizers.
+pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
+    let defaults = DeleteOptions::default();
+    let options = match &ctx.inbound.request.body {
         Body::Delete(options) => options,
-        _ => &none,
+        _ => &defaults,
     };
-    admission::on_delete(&mut work.review())?;
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(work.not_found()) };
+    admission::admit_delete(&mut ctx.admission_ctx())?;
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
     check_preconditions(&old, options)?;
-    admission::validate_delete(&old, &mut work.review())?;
-    let is_eviction = work.inbound.request.subresource == Subresource::Eviction;
+    admission::validate_delete(&old, &mut ctx.admission_ctx())?;
+    let is_eviction = ctx.inbound.request.subresource == Subresource::Eviction;
     let verb = if is_eviction { "evict" } else { "delete" };
     let mut object = old.clone();
     if let Object::CustomResourceDefinition(definition) = &mut object {
-        hold_for_cleanup(Arc::make_mut(definition), work);
+        add_cleanup_finalizer(Arc::make_mut(definition), ctx);
     }
-    let propagation = options.propagation.or_else(|| default_propagation(&old, work));
+    let propagation = options.propagation.or_else(|| default_propagation(&old, ctx));
     set_propagation(object.meta_mut(), propagation);
     if let (true, Object::Pod(pod)) = (is_eviction, &mut object) {
-        disrupt(Arc::make_mut(pod), work);
+        set_disruption_condition(Arc::make_mut(pod), ctx);
     }
-    let grace = grace_of(&object, options);
-    let waits = grace > 0 || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
-    let holds_namespace = matches!(&object, Object::Namespace(namespace)
+    let grace = grace_period_seconds(&object, options);
+    let must_wait = grace > 0 || object.meta().finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty());
+    let has_namespace_finalizers = matches!(&object, Object::Namespace(namespace)
         if namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_some_and(|all| !all.is_empty()));
-    if !waits && !holds_namespace {
-        return Ok(remove(work, entry, object, verb));
+    if !must_wait && !has_namespace_finalizers {
+        return Ok(remove(ctx, entry, object, verb));
     }
-    mark(&mut object, grace, work);
+    mark_terminating(&mut object, grace, ctx);
     if old.meta().is_terminating() && object == old {
-        // It waits for its finalizers still, and comes back as it is.
-        let waiting = Payload::Object(work.shown(old.clone(), entry.value.ownership()));
-        return Ok(if is_eviction { super::binding::done() } else { waiting }.into());
+        // The object is already terminating and nothing changed: return it without a write.
+        let waiting = Payload::Object(ctx.for_response(old.clone(), entry.value.ownership()));
+        return Ok(if is_eviction { super::binding::created_status() } else { waiting }.into());
     }
-    let ownership = work.owns_unnoticed(entry, &old, &object);
-    let step = update::store(work, entry, &old, object, Change { ownership, ..Change::of(verb) })?;
-    Ok(if is_eviction { step.replying(Reply::Given(Box::new(super::binding::done()))) } else { step })
+    let ownership = ctx.ownership_after_untracked_update(entry, &old, &object);
+    let step = update::store(ctx, entry, &old, object, Change { ownership, ..Change::new(verb) })?;
+    Ok(if is_eviction { step.with_reply(Reply::Fixed(Box::new(super::binding::created_status()))) } else { step })
 }
 
-/// The objects of a definition go before it does. Source: `registry/customresourcedefinition/etcd.go`, `Delete`.
-fn hold_for_cleanup(definition: &mut CustomResourceDefinition, work: &Work<'_>) {
+/// Custom resources are deleted before their definition. Source: `registry/customresourcedefinition/etcd.go`, `Delete`.
+fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteCtx<'_>) {
     let meta = &mut definition.metadata;
     if meta.is_terminating() {
         return;
     }
-    if !meta.has_finalizer(CUSTOM_CLEANUP) {
-        meta.finalizers.get_or_insert_default().push(CUSTOM_CLEANUP.to_owned());
+    if !meta.has_finalizer(CRD_CLEANUP_FINALIZER) {
+        meta.finalizers.get_or_insert_default().push(CRD_CLEANUP_FINALIZER.to_owned());
     }
     let conditions = definition.status.get_or_insert_default().conditions.get_or_insert_default();
     conditions.push(CustomResourceDefinitionCondition {
@@ -81,19 +78,19 @@ fn hold_for_cleanup(definition: &mut CustomResourceDefinition, work: &Work<'_>) 
         status: "True".into(),
         reason: Some("InstanceDeletionPending".into()),
         message: Some("CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon".into()),
-        last_transition_time: Some(time::time(work.now)),
+        last_transition_time: Some(time::time(ctx.now)),
         ..CustomResourceDefinitionCondition::default()
     });
 }
 
 /// Whether an object that is being deleted has nothing left to wait for.
-pub(super) fn is_finished(object: &Object) -> bool {
+pub(super) fn is_removable(object: &Object) -> bool {
     let meta = object.meta();
     if !meta.is_terminating() || meta.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
         return false;
     }
     match object {
-        // The kubelet has the last word about Pods: it deletes them once more, without grace.
+        // The kubelet completes a Pod's deletion by deleting it again with a grace period of 0.
         Object::Pod(_) => meta.deletion_grace_period_seconds == Some(0),
         Object::Namespace(namespace) => {
             namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_none_or(Vec::is_empty)
@@ -102,35 +99,36 @@ pub(super) fn is_finished(object: &Object) -> bool {
     }
 }
 
-/// Takes an object out of the store.
-pub(super) fn remove(work: &mut Work<'_>, entry: &KeyValue<Stored>, object: Object, verb: &'static str) -> Step {
-    let payload = answer(work, entry, &object);
-    if work.is_dry_run() {
+/// Builds the transaction that removes an object from etcd.
+pub(super) fn remove(ctx: &mut WriteCtx<'_>, entry: &KeyValue<Stored>, object: Object, verb: &'static str) -> Step {
+    let payload = deletion_response(ctx, entry, &object);
+    if ctx.is_dry_run() {
         return payload.into();
     }
     let key = object.key();
-    let cause = work.record(verb, &key, String::new);
-    let stored = storage_key::of(key.kind, &key.namespace, &key.name);
-    let claims = match &object {
-        Object::Service(service) => Claims::released_by(service),
-        _ => Claims::default(),
+    let cause = ctx.record_cause(verb, &key, String::new);
+    let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
+    let allocations = match &object {
+        Object::Service(service) => AllocationChanges::released_by(service),
+        _ => AllocationChanges::default(),
     };
-    let who = Stored::new(Record::Deletion(key.clone()), cause);
-    let told = Op::Put { key: storage_key::LAST_DELETION.into(), value: who, lease: None };
-    let removed = Op::Delete(KeyRange::Key(stored.clone()));
+    let deletion_record = Stored::new(Record::Deletion(key.clone()), cause);
+    let put_record = Op::Put { key: storage_key::LAST_DELETION.into(), value: deletion_record, lease: None };
+    let removed = Op::Delete(KeyRange::Key(etcd_key.clone()));
     let txn = Txn {
-        compare: vec![Compare { key: stored.clone(), condition: Condition::ModRevision(entry.mod_revision) }],
-        success: [removed, told].into_iter().chain(claims.ops(&key, cause)).collect(),
-        failure: vec![Op::Range { range: KeyRange::Key(stored.clone()), limit: None }],
+        compare: vec![Compare { key: etcd_key.clone(), condition: Condition::ModRevision(entry.mod_revision) }],
+        success: [removed, put_record].into_iter().chain(allocations.ops(&key, cause)).collect(),
+        failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
-    let reply = Reply::Given(Box::new(payload));
-    Write { txn, key: stored, object: key, is_generated: false, created: None, reply, charges: Vec::new() }.into()
+    let reply = Reply::Fixed(Box::new(payload));
+    Write { txn, key: etcd_key, object: key, has_generated_name: false, created: None, reply, charges: Vec::new() }
+        .into()
 }
 
-/// What is answered when an object is gone: Pods and a few others come back, of most only a word.
-fn answer(work: &Work<'_>, entry: &KeyValue<Stored>, object: &Object) -> Payload {
+/// The deleted object for Pods and a few other kinds; otherwise a `Success` Status.
+fn deletion_response(ctx: &WriteCtx<'_>, entry: &KeyValue<Stored>, object: &Object) -> Payload {
     // Strategies with `ReturnDeletedObject`, and an update that removed the last finalizer.
-    let returns = matches!(
+    let returns_object = matches!(
         object,
         Object::Pod(_)
             | Object::Service(_)
@@ -139,11 +137,11 @@ fn answer(work: &Work<'_>, entry: &KeyValue<Stored>, object: &Object) -> Payload
             | Object::ResourceQuota(_)
             | Object::ServiceAccount(_)
     );
-    let is_delete = matches!(work.inbound.request.body, Body::Delete(_) | Body::None);
-    if work.inbound.request.subresource == Subresource::Eviction {
-        super::binding::done()
-    } else if returns || !is_delete {
-        Payload::Object(work.shown(object.clone(), entry.value.ownership()))
+    let is_delete = matches!(ctx.inbound.request.body, Body::Delete(_) | Body::None);
+    if ctx.inbound.request.subresource == Subresource::Eviction {
+        super::binding::created_status()
+    } else if returns_object || !is_delete {
+        Payload::Object(ctx.for_response(object.clone(), entry.value.ownership()))
     } else {
         Payload::Status(success(object))
     }
@@ -164,57 +162,57 @@ fn success(object: &Object) -> Status {
 fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<Status>> {
     let key = old.key();
     if let Some(uid) = options.uid.as_deref().filter(|uid| *uid != old.meta().uid()) {
-        let why = format!(
+        let reason = format!(
             "the UID in the precondition ({uid}) does not match the UID in record ({}). The object might have been \
              deleted and then recreated",
             old.meta().uid()
         );
-        return Err(unmet(&key, &why));
+        return Err(precondition_failed(&key, &reason));
     }
     if let Some(revision) = options.resource_version.filter(|revision| *revision != old.meta().revision()) {
-        let why = format!(
+        let reason = format!(
             "the ResourceVersion in the precondition ({revision}) does not match the ResourceVersion in record ({}). \
              The object might have been modified",
             old.meta().revision()
         );
-        return Err(unmet(&key, &why));
+        return Err(precondition_failed(&key, &reason));
     }
     Ok(())
 }
 
-/// A condition of a deletion is not met. It names the kind where other conflicts name the resource. Source: `rest.BeforeDelete`.
-fn unmet(key: &ObjectKey, why: &str) -> Box<Status> {
+/// Unlike other conflicts, the message names the kind rather than the resource. Source: `rest.BeforeDelete`.
+fn precondition_failed(key: &ObjectKey, reason: &str) -> Box<Status> {
     let info = key.kind.info();
     let kind = if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
-    let message = format!("Operation cannot be fulfilled on {kind} \"{}\": {why}", key.name);
-    Box::new(Status { message, ..Status::conflict(key.kind, &key.name, why) })
+    let message = format!("Operation cannot be fulfilled on {kind} \"{}\": {reason}", key.name);
+    Box::new(Status { message, ..Status::conflict(key.kind, &key.name, reason) })
 }
 
-/// What happens to the dependents of kinds from before there was a garbage collector, when a client does not say: they stay.
+/// Kinds that predate the garbage collector orphan their dependents by default.
 /// Source: `DefaultGarbageCollectionPolicy` of the strategies, `pkg/registry/batch/job/storage/storage.go`.
-fn default_propagation(old: &Object, work: &mut Work<'_>) -> Option<Propagation> {
+fn default_propagation(old: &Object, ctx: &mut WriteCtx<'_>) -> Option<Propagation> {
     if !matches!(old, Object::Job(_) | Object::ReplicationController(_)) {
         return None;
     }
     if matches!(old, Object::Job(_)) {
         let warning = "child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them \
                        or set propagationPolicy=Orphan to suppress this warning";
-        work.warnings.push(warning.into());
+        ctx.warnings.push(warning.into());
     }
-    let has_policy = old.meta().has_finalizer(ORPHAN) || old.meta().has_finalizer(FOREGROUND);
+    let has_policy = old.meta().has_finalizer(ORPHAN_FINALIZER) || old.meta().has_finalizer(FOREGROUND_FINALIZER);
     (!has_policy).then_some(Propagation::Orphan)
 }
 
-/// What is to happen with dependents is written into the finalizers, for the garbage collector.
+/// Encodes the propagation policy as a finalizer for the garbage collector.
 fn set_propagation(meta: &mut ObjectMeta, propagation: Option<Propagation>) {
     let Some(propagation) = propagation else { return };
     let wanted = match propagation {
         Propagation::Background => None,
-        Propagation::Foreground => Some(FOREGROUND),
-        Propagation::Orphan => Some(ORPHAN),
+        Propagation::Foreground => Some(FOREGROUND_FINALIZER),
+        Propagation::Orphan => Some(ORPHAN_FINALIZER),
     };
     if let Some(finalizers) = &mut meta.finalizers {
-        finalizers.retain(|one| one != ORPHAN && one != FOREGROUND);
+        finalizers.retain(|one| one != ORPHAN_FINALIZER && one != FOREGROUND_FINALIZER);
     }
     if let Some(wanted) = wanted {
         meta.finalizers.get_or_insert_default().push(wanted.into());
@@ -224,25 +222,25 @@ fn set_propagation(meta: &mut ObjectMeta, propagation: Option<Propagation>) {
     }
 }
 
-/// Seconds that a Pod still has. Source: `podStrategy.CheckGracefulDelete`.
-fn grace_of(object: &Object, options: &DeleteOptions) -> i64 {
+/// 0 for all kinds but Pods. Source: `podStrategy.CheckGracefulDelete`.
+fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
     let Object::Pod(pod) = object else { return 0 };
-    let asked = options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
-    // Below zero: at once, but by way of the kubelet.
-    let asked = if asked < 0 { 1 } else { asked };
+    let requested = options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
+    // A negative period becomes 1 s, so that the deletion still goes through the kubelet.
+    let requested = if requested < 0 { 1 } else { requested };
     if pod.node_name().is_empty() || pod.is_terminal() {
         return 0;
     }
-    // A later deletion may only shorten the time.
+    // A later deletion may only shorten the grace period.
     match pod.metadata.deletion_grace_period_seconds {
-        Some(before) if options.grace_period_seconds != Some(0) => asked.min(before),
-        _ => asked,
+        Some(before) if options.grace_period_seconds != Some(0) => requested.min(before),
+        _ => requested,
     }
 }
 
-/// Sets when the object ends, and counts the generation.
-fn mark(object: &mut Object, grace: i64, work: &Work<'_>) {
-    let span = |seconds: i64| SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0));
+/// Sets `deletionTimestamp` and the grace period; the first deletion also increments the generation.
+fn mark_terminating(object: &mut Object, grace: i64, ctx: &WriteCtx<'_>) {
+    let duration = |seconds: i64| SimDuration::from_secs(u64::try_from(seconds).unwrap_or(0));
     if let Object::Namespace(namespace) = object
         && !namespace.metadata.is_terminating()
     {
@@ -258,37 +256,37 @@ fn mark(object: &mut Object, grace: i64, work: &Work<'_>) {
     {
         meta.generation = Some(generation + 1);
     }
-    let (mut ends_at, mut grace) = (work.now + span(grace), grace);
+    let (mut ends_at, mut grace) = (ctx.now + duration(grace), grace);
     if let (Some(before), Some(seconds)) = (&meta.deletion_timestamp, meta.deletion_grace_period_seconds) {
-        // Counted from the first deletion, but never in the past: what is left then is a second, or nothing.
-        let shortened = time::sim_time(before.0).saturating_sub(span(seconds)) + span(grace);
-        ends_at = shortened.max(work.now);
-        if shortened < work.now && grace != 0 {
+        // The period counts from the first deletion. If it has already elapsed, it ends now and a non-zero period becomes 1 s.
+        let shortened = time::sim_time(before.0).saturating_sub(duration(seconds)) + duration(grace);
+        ends_at = shortened.max(ctx.now);
+        if shortened < ctx.now && grace != 0 {
             grace = 1;
         }
     }
     meta.deletion_timestamp = Some(time::time(ends_at));
     meta.deletion_grace_period_seconds = Some(grace);
     if let Object::Namespace(namespace) = object {
-        // Its own storage marks it, without any grace. Source: `pkg/registry/core/namespace/storage/storage.go`.
+        // Upstream's Namespace storage sets no grace period. Source: `pkg/registry/core/namespace/storage/storage.go`.
         Arc::make_mut(namespace).metadata.deletion_grace_period_seconds = None;
     }
 }
 
-/// What an eviction leaves on the Pod. Source: `pkg/registry/core/pod/storage/eviction.go`.
-fn disrupt(pod: &mut Pod, work: &Work<'_>) {
+/// Source: `pkg/registry/core/pod/storage/eviction.go`.
+fn set_disruption_condition(pod: &mut Pod, ctx: &WriteCtx<'_>) {
     let condition = PodCondition {
         type_: "DisruptionTarget".into(),
         status: "True".into(),
         reason: Some("EvictionByEvictionAPI".into()),
         message: Some("Eviction API: evicting".into()),
-        last_transition_time: Some(time::time(work.now)),
+        last_transition_time: Some(time::time(ctx.now)),
         observed_generation: pod.metadata.generation,
         ..PodCondition::default()
     };
     let conditions = pod.status_mut().conditions.get_or_insert_default();
     match conditions.iter_mut().find(|one| one.type_ == condition.type_) {
-        Some(present) => *present = condition,
+        Some(existing) => *existing = condition,
         None => conditions.push(condition),
     }
 }

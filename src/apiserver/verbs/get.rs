@@ -1,4 +1,4 @@
-//! Get.
+//! The `get` verb.
 
 use crate::request::{Payload, Request, Subresource};
 use crate::status::Status;
@@ -8,17 +8,15 @@ use podlab_etcd::Store;
 
 use super::scale;
 
-/// Reads one object as the store holds it.
-///
-/// # Errors
-/// 404.
+/// Reads one object or its scale; 404 if it does not exist.
 pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<Payload, Box<Status>> {
-    let missing = || Box::new(Status::not_found(request.kind, &request.name));
-    let key = storage_key::of(request.kind, &request.namespace, &request.name);
-    let shown = request.options.managed_fields;
-    let object = store.get(&key).and_then(|entry| Stored::shown(entry, shown)).ok_or_else(missing)?;
+    let not_found = || Box::new(Status::not_found(request.kind, &request.name));
+    let key = storage_key::for_object(request.kind, &request.namespace, &request.name);
+    let managed_fields = request.options.managed_fields;
+    let object =
+        store.get(&key).and_then(|entry| Stored::read_for_response(entry, managed_fields)).ok_or_else(not_found)?;
     if request.subresource == Subresource::Scale {
-        return scale::of(&object).map(Payload::Scale).ok_or_else(missing);
+        return scale::from_object(&object).map(Payload::Scale).ok_or_else(not_found);
     }
     Ok(Payload::Object(object))
 }

@@ -1,4 +1,4 @@
-//! List: selectors, pages, old revisions.
+//! The `list` verb: selectors, pagination and past revisions.
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/get.go`, `apiserver/pkg/storage/etcd3/store.go`, `apiserver/pkg/storage/continue.go`,
 //! `apimachinery/pkg/apis/meta/internalversion/validation/validation.go`.
@@ -9,7 +9,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::Value;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::request::{List, Options, Request, Verb, VersionMatch};
 use crate::selection::Selection;
 use crate::status::{Details, Reason, Status};
@@ -18,19 +18,19 @@ use crate::stored::Stored;
 use podlab_etcd::{KeyRange, KeyValue, Revision, Store};
 use podlab_model::Kind;
 
-const TOO_OLD: &str = "The provided continue parameter is too old to display a consistent list result. You can start a new \
+const CONTINUE_EXPIRED: &str = "The provided continue parameter is too old to display a consistent list result. You can start a new \
     list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. \
     Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted \
     between the time the first chunk was returned and now may show up in the list.";
-const EXPIRED: &str = "The resourceVersion for the provided list is too old.";
+const REVISION_EXPIRED: &str = "The resourceVersion for the provided list is too old.";
 
-/// Where a page ended: the revision that all pages are of (`None`: the latest), and the last key after the kind's prefix.
-struct Continue {
+/// The revision of the list (`None`: the latest), and the last key returned, without the kind's prefix.
+struct ContinueToken {
     revision: Option<Revision>,
     last: String,
 }
 
-/// Whether the options of a list or a watch fit together.
+/// Validates the options of a list or watch.
 ///
 /// # Errors
 /// 422 about `ListOptions`.
@@ -69,32 +69,32 @@ pub(crate) fn check_options(verb: Verb, options: &Options) -> Result<(), Box<Sta
 /// Reads the objects that a request selects.
 ///
 /// # Errors
-/// 400 for selectors and tokens that cannot be read, 410 for lists as they were before history begins.
+/// 400 for an invalid selector or token, 410 for a compacted revision.
 pub(crate) fn read(request: &Request, store: &Store<Stored>) -> Result<List, Box<Status>> {
-    let selection = Selection::of(request)?;
+    let selection = Selection::from_request(request)?;
     let options = &request.options;
     let limit = options.limit.filter(|limit| *limit > 0);
-    let from = options.continue_token.as_deref().filter(|token| !token.is_empty()).map(parse).transpose()?;
-    let pages = Pages { request, selection, store, limit };
+    let from = options.continue_token.as_deref().filter(|token| !token.is_empty()).map(parse_token).transpose()?;
+    let paginator = Paginator { request, selection, store, limit };
     match from {
         Some(_) if options.resource_version.is_some_and(|revision| revision != 0) => {
             Err(Box::new(Status::bad_request("specifying resource version is not allowed when using continue")))
         }
-        Some(from) => pages.later(from),
-        None => match exact(options) {
+        Some(from) => paginator.next_page(from),
+        None => match exact_revision(options) {
             Some(revision) => {
-                let expired = || Box::new(Status::new(410, Reason::Expired, EXPIRED));
-                pages.at(revision, &range_of(request)).ok_or_else(expired)
+                let expired = || Box::new(Status::new(410, Reason::Expired, REVISION_EXPIRED));
+                paginator.page_at(revision, &range_of(request)).ok_or_else(expired)
             }
-            None => Ok(pages.first(&range_of(request))),
+            None => Ok(paginator.latest_page(&range_of(request))),
         },
     }
 }
 
-/// The revision at which a list is to be read, if it is to be this very one.
-fn exact(options: &Options) -> Option<Revision> {
+/// The revision to read at, if the options require an exact match.
+fn exact_revision(options: &Options) -> Option<Revision> {
     let revision = options.resource_version.filter(|revision| *revision > 0)?;
-    // Without a word about the match, a limit makes it exact, as it did before there was one.
+    // Legacy behaviour: without `resourceVersionMatch`, a limit implies an exact match.
     let is_exact = options.resource_version_match == Some(VersionMatch::Exact)
         || (options.resource_version_match.is_none() && options.limit.is_some_and(|limit| limit > 0));
     is_exact.then_some(Revision(revision))
@@ -112,57 +112,57 @@ fn prefix_of(request: &Request) -> String {
     }
 }
 
-/// The pages of one list.
-struct Pages<'a> {
+struct Paginator<'a> {
     request: &'a Request,
     selection: Selection,
     store: &'a Store<Stored>,
     limit: Option<usize>,
 }
 
-impl Pages<'_> {
-    /// The first page, or the whole list, as the store is now.
-    fn first(&self, range: &KeyRange) -> List {
+impl Paginator<'_> {
+    /// One page, or the whole range if there is no limit, at the current revision.
+    fn latest_page(&self, range: &KeyRange) -> List {
         let mut list = List { revision: self.store.revision().0, ..List::default() };
         let mut entries = self.store.iter(range);
         let mut last = "";
         for entry in entries.by_ref() {
             if self.limit == Some(list.items.len()) {
-                list.continue_token = Some(token(self.store.revision(), self.request.kind, last));
+                list.continue_token = Some(token_after(self.store.revision(), self.request.kind, last));
                 list.remaining = self.selection.is_everything().then(|| 1 + entries.count());
                 break;
             }
             if self.selects(entry) {
                 last = &entry.key;
-                list.items.extend(Stored::shown(entry, self.request.options.managed_fields));
+                list.items.extend(Stored::read_for_response(entry, self.request.options.managed_fields));
             }
         }
         list
     }
 
-    /// A page as the store was at a revision; `None` when history does not reach back that far.
-    fn at(&self, revision: Revision, range: &KeyRange) -> Option<List> {
+    /// `None` if the revision has been compacted.
+    fn page_at(&self, revision: Revision, range: &KeyRange) -> Option<List> {
         let found = self.store.range(range, None, Some(revision)).ok()?;
         let entries: Vec<_> = found.kvs.iter().filter(|entry| self.selects(entry)).collect();
         let taken = entries.len().min(self.limit.unwrap_or(usize::MAX));
-        let shown = |entry: &&Arc<KeyValue<Stored>>| Stored::shown(entry, self.request.options.managed_fields);
-        let items = entries[..taken].iter().filter_map(shown).collect();
+        let read_entry =
+            |entry: &&Arc<KeyValue<Stored>>| Stored::read_for_response(entry, self.request.options.managed_fields);
+        let items = entries[..taken].iter().filter_map(read_entry).collect();
         let mut list = List { items, revision: revision.0, ..List::default() };
         if let Some(last) = entries.get(taken.saturating_sub(1)).filter(|_| taken < entries.len()) {
-            list.continue_token = Some(token(revision, self.request.kind, &last.key));
+            list.continue_token = Some(token_after(revision, self.request.kind, &last.key));
             list.remaining = self.selection.is_everything().then(|| entries.len() - taken);
         }
         Some(list)
     }
 
-    /// A further page, as the store was when the first one was read.
-    fn later(&self, from: Continue) -> Result<List, Box<Status>> {
+    /// The page after a continue token, at the revision of the first page.
+    fn next_page(&self, from: ContinueToken) -> Result<List, Box<Status>> {
         let last = format!("{}{}", storage_key::prefix(self.request.kind), from.last);
         let range = KeyRange::prefix_after(prefix_of(self.request), &last);
-        let Some(revision) = from.revision else { return Ok(self.first(&range)) };
-        self.at(revision, &range).ok_or_else(|| {
-            let mut status = Status::new(410, Reason::Expired, TOO_OLD);
-            let continue_token = Some(encoded(-1, &from.last));
+        let Some(revision) = from.revision else { return Ok(self.latest_page(&range)) };
+        self.page_at(revision, &range).ok_or_else(|| {
+            let mut status = Status::new(410, Reason::Expired, CONTINUE_EXPIRED);
+            let continue_token = Some(encode_token(-1, &from.last));
             status.details = Some(Box::new(Details { continue_token, ..Details::default() }));
             Box::new(status)
         })
@@ -173,45 +173,48 @@ impl Pages<'_> {
     }
 }
 
-fn token(revision: Revision, kind: Kind, last: &str) -> Arc<str> {
+fn token_after(revision: Revision, kind: Kind, last: &str) -> Arc<str> {
     let start = last.strip_prefix(storage_key::prefix(kind)).unwrap_or(last);
-    encoded(i64::try_from(revision.0).unwrap_or(i64::MAX), start)
+    encode_token(i64::try_from(revision.0).unwrap_or(i64::MAX), start)
 }
 
-fn encoded(revision: i64, start: &str) -> Arc<str> {
-    // The fields stand in the order in which Go writes them.
+fn encode_token(revision: i64, start: &str) -> Arc<str> {
+    // The field order matches Go's.
     let start = Value::from(format!("{start}\0"));
     URL_SAFE_NO_PAD.encode(format!("{{\"v\":\"meta.k8s.io/v1\",\"rv\":{revision},\"start\":{start}}}")).into()
 }
 
-fn parse(token: &str) -> Result<Continue, Box<Status>> {
-    let refused = |why: &str| {
-        let message = format!("invalid continue token: continue key is not valid{why}");
+fn parse_token(token: &str) -> Result<ContinueToken, Box<Status>> {
+    let invalid = |detail: &str| {
+        let message = format!("invalid continue token: continue key is not valid{detail}");
         Box::new(Status::bad_request(message))
     };
-    let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|error| refused(&format!(": {}", illegal(&error))))?;
-    let value: Value = serde_json::from_slice(&bytes).map_err(|error| refused(&format!(": {error}")))?;
+    let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|error| invalid(&format!(": {}", base64_error(&error))))?;
+    let value: Value = serde_json::from_slice(&bytes).map_err(|error| invalid(&format!(": {error}")))?;
     let version = value["v"].as_str().unwrap_or_default();
     if version != "meta.k8s.io/v1" {
-        return Err(refused(&format!(": server does not recognize this encoded version {version}")));
+        return Err(invalid(&format!(": server does not recognize this encoded version {version}")));
     }
     let revision = value["rv"].as_i64().unwrap_or(0);
     let start = value["start"].as_str().unwrap_or_default();
     if revision == 0 {
-        return Err(refused(": incorrect encoded start resourceVersion (version meta.k8s.io/v1)"));
+        return Err(invalid(": incorrect encoded start resourceVersion (version meta.k8s.io/v1)"));
     }
     if start.is_empty() {
-        return Err(refused(": encoded start key empty (version meta.k8s.io/v1)"));
+        return Err(invalid(": encoded start key empty (version meta.k8s.io/v1)"));
     }
-    // No token leads out of its kind.
+    // Reject path traversal out of the kind's prefix.
     if start.split('/').any(|part| matches!(part, "." | "..")) || start.contains("//") {
-        return Err(refused(&format!(": {start}")));
+        return Err(invalid(&format!(": {start}")));
     }
-    Ok(Continue { revision: u64::try_from(revision).ok().map(Revision), last: start.trim_end_matches('\0').to_owned() })
+    Ok(ContinueToken {
+        revision: u64::try_from(revision).ok().map(Revision),
+        last: start.trim_end_matches('\0').to_owned(),
+    })
 }
 
-/// In Go's words. Source: `encoding/base64`, `CorruptInputError`.
-fn illegal(error: &base64::DecodeError) -> String {
+/// Go's message. Source: `encoding/base64`, `CorruptInputError`.
+fn base64_error(error: &base64::DecodeError) -> String {
     let at = match error {
         base64::DecodeError::InvalidByte(at, _) | base64::DecodeError::InvalidLastSymbol { offset: at, .. } => *at,
         base64::DecodeError::InvalidLength(at) => *at,
@@ -220,9 +223,8 @@ fn illegal(error: &base64::DecodeError) -> String {
     format!("illegal base64 data at input byte {at}")
 }
 
-/// The token of a page, for tests.
 #[cfg(test)]
-pub(crate) fn decoded(token: &str) -> Value {
+pub(crate) fn decode_token(token: &str) -> Value {
     let bytes = URL_SAFE_NO_PAD.decode(token).unwrap_or_default();
     serde_json::from_slice(&bytes).unwrap_or_default()
 }

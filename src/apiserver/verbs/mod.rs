@@ -1,7 +1,7 @@
-//! What each verb does to an object, given its present state: the answer, or the transaction that has to be proposed.
+//! The verb handlers. Given an object's current state, each returns a response or a transaction to propose.
 //!
-//! The functions here change nothing themselves. When the transaction finds that the object has changed meanwhile, the
-//! server calls them again with what etcd holds (upstream's `GuaranteedUpdate`).
+//! Handlers do not modify the store. If the transaction finds that the object has changed, the server calls them again with the
+//! live state (upstream's `GuaranteedUpdate`).
 
 mod apply;
 pub(super) mod binding;
@@ -25,103 +25,101 @@ use podlab_etcd::{Key, KeyValue, LeaseId, Store, Txn};
 use podlab_model::feature_gates::FeatureGates;
 use podlab_model::{Object, ObjectKey};
 
-use super::admission::Review;
+use super::admission::AdmissionCtx;
 use super::admission::resource_quota::Charge;
 use super::admission::webhook::calls::Calls;
-use super::alike::Alike;
 use super::authorization::Authorizer;
 use super::effect::Inbound;
+use super::pod_interner::PodInterner;
 use super::request::Payload;
 use super::status::Status;
 use super::stored::Stored;
 
-/// What stands under the key of the request; `None`: nothing.
-pub(super) type Current = Option<Arc<KeyValue<Stored>>>;
+/// The etcd entry under the request's key, if any.
+pub(super) type CurrentEntry = Option<Arc<KeyValue<Stored>>>;
 
-/// One attempt at a write.
-pub(super) struct Work<'a> {
+/// The context of one write attempt.
+pub(super) struct WriteCtx<'a> {
     pub(super) now: SimTime,
     pub(super) store: &'a Store<Stored>,
     pub(super) inbound: &'a Inbound,
     pub(super) random: &'a mut Stream,
     pub(super) warnings: &'a mut Vec<Arc<str>>,
-    /// The new object of a component, taken out of its request: nobody else holds it, so it is not copied to be filled in.
-    /// A refusal puts it back here.
-    pub(super) given: Option<Object>,
+    /// The object of a component's create request, moved out of the request so that it can be modified without a copy. A
+    /// rejection puts it back here.
+    pub(super) owned_body: Option<Object>,
     pub(super) trace: &'a mut Trace,
-    /// The cause that an earlier attempt has written down.
+    /// The cause recorded by an earlier attempt.
     pub(super) cause: &'a mut Option<CauseId>,
-    /// The lease of Events.
+    /// The etcd lease for Events.
     pub(super) lease: Option<LeaseId>,
-    /// What states of objects have in common.
-    pub(super) alike: &'a mut Alike,
-    /// Which features are on.
+    pub(super) interner: &'a mut PodInterner,
     pub(super) gates: FeatureGates,
-    /// Who may do what.
     pub(super) authorizer: &'a Authorizer,
-    /// Whether there are webhooks or policies at all.
-    pub(super) is_extended: bool,
-    /// What webhooks have been asked so far.
+    /// Whether any admission webhook or policy exists.
+    pub(super) has_dynamic_admission: bool,
+    /// The webhook calls made so far for this request.
     pub(super) calls: &'a mut Calls,
 }
 
-/// What an attempt came to.
+/// The result of a write attempt.
 pub(super) enum Step {
     /// There is nothing to store.
-    Answer(Payload),
-    /// This has to be stored.
+    Respond(Payload),
     Write(Box<Write>),
 }
 
-/// A transaction, and what is answered when it goes through.
+/// A transaction and the reply to send when it commits.
 #[derive(Clone, Debug)]
 pub(super) struct Write {
     pub(super) txn: Txn<Stored>,
     /// The key whose value an unsuccessful transaction reads.
     pub(super) key: Key,
-    /// The object that is written.
     pub(super) object: ObjectKey,
-    /// Whether its name was generated.
-    pub(super) is_generated: bool,
-    /// The new object that is written.
+    pub(super) has_generated_name: bool,
+    /// For a create: the new value, from which a retry recovers the object.
     pub(super) created: Option<Stored>,
     pub(super) reply: Reply,
-    /// What has to be charged to quotas before.
+    /// Quota charges that must commit before the transaction.
     pub(super) charges: Vec<Charge>,
 }
 
-/// What is answered when a transaction goes through.
+/// The response to send when a transaction commits.
 #[derive(Clone, Debug)]
 pub(super) enum Reply {
     /// The object as it was written.
     Written,
     /// The scale of the object as it was written.
     Scale,
-    /// Something that was known before.
-    Given(Box<Payload>),
+    /// A payload computed in advance.
+    Fixed(Box<Payload>),
 }
 
-impl Work<'_> {
-    /// What plug-ins look at.
-    pub(super) fn review(&mut self) -> Review<'_> {
-        Review {
+impl WriteCtx<'_> {
+    pub(super) fn admission_ctx(&mut self) -> AdmissionCtx<'_> {
+        AdmissionCtx {
             request: &self.inbound.request,
             store: self.store,
             random: self.random,
             warnings: self.warnings,
-            is_extended: self.is_extended,
+            has_dynamic_admission: self.has_dynamic_admission,
             authorizer: self.authorizer,
             calls: self.calls,
         }
     }
 
-    /// Writes down why the object is about to change; an attempt that is repeated has one cause.
-    pub(super) fn record(&mut self, verb: &'static str, object: &ObjectKey, text: impl FnOnce() -> String) -> CauseId {
+    /// Records the write in the causal trace; retries reuse the same cause.
+    pub(super) fn record_cause(
+        &mut self,
+        verb: &'static str,
+        object: &ObjectKey,
+        text: impl FnOnce() -> String,
+    ) -> CauseId {
         if let Some(cause) = *self.cause {
             return cause;
         }
         let parent = self.inbound.cause;
-        let cause = if self.trace.is_on() {
+        let cause = if self.trace.is_recording() {
             let (actor, object, text) = (Arc::clone(&self.inbound.actor), object.path().into(), text().into());
             self.trace.record(Cause { parent, at: self.now, actor, verb, object, text })
         } else {
@@ -142,29 +140,27 @@ impl Work<'_> {
         Box::new(Status::not_found(request.kind, &request.name))
     }
 
-    /// Whether nothing is to be stored.
     pub(super) fn is_dry_run(&self) -> bool {
         self.inbound.request.options.dry_run
     }
 }
 
 /// The object behind an entry, with its revision.
-pub(super) fn object_of(current: &Current) -> Option<Object> {
-    Stored::of(current.as_deref()?)
+pub(super) fn object_of(current: &CurrentEntry) -> Option<Object> {
+    Stored::read(current.as_deref()?)
 }
 
 impl Step {
-    /// The same step with another answer.
-    pub(super) fn replying(self, reply: Reply) -> Self {
+    pub(super) fn with_reply(self, reply: Reply) -> Self {
         match self {
             Self::Write(mut write) => {
                 write.reply = reply;
                 Self::Write(write)
             }
-            // A dry run answers as the real one would.
-            Self::Answer(answer) => match reply {
-                Reply::Given(payload) => Self::Answer(*payload),
-                _ => Self::Answer(answer),
+            // A dry run gets the same response as a real write.
+            Self::Respond(response) => match reply {
+                Reply::Fixed(payload) => Self::Respond(*payload),
+                _ => Self::Respond(response),
             },
         }
     }
@@ -178,6 +174,6 @@ impl From<Write> for Step {
 
 impl From<Payload> for Step {
     fn from(payload: Payload) -> Self {
-        Self::Answer(payload)
+        Self::Respond(payload)
     }
 }

@@ -1,31 +1,33 @@
-//! What a write means for who manages which fields.
+//! Updates field ownership (`metadata.managedFields`) for each kind of write.
 
 use std::sync::Arc;
 
 use crate::authorization::subresource_name;
-use crate::managed_fields::{Given, Managers, Ownership, Writer};
+use crate::managed_fields::{Managers, Ownership, SubmittedManagers, Writer};
 use crate::request::Subresource;
 use crate::stored::Stored;
 use podlab_etcd::KeyValue;
 use podlab_model::Object;
 
-use super::Work;
+use super::WriteCtx;
 
-/// The longest name that a manager has. Source: `FieldManagerMaxLength`.
-const NAME_MAX: usize = 128;
+/// Source: `FieldManagerMaxLength`.
+const MANAGER_LENGTH_MAX: usize = 128;
 
-impl Work<'_> {
-    /// Who writes: the field manager of the request, otherwise the program's name before its version.
-    pub(super) fn manager(&self) -> Arc<str> {
+impl WriteCtx<'_> {
+    /// The request's `fieldManager`, or else the user agent up to the first `/`.
+    pub(super) fn field_manager(&self) -> Arc<str> {
         let request = &self.inbound.request;
         match &request.options.field_manager {
             Some(manager) if !manager.is_empty() => Arc::clone(manager),
-            _ if !request.agent.contains('/') && request.agent.len() <= NAME_MAX => Arc::clone(&request.agent),
+            _ if !request.agent.contains('/') && request.agent.len() <= MANAGER_LENGTH_MAX => {
+                Arc::clone(&request.agent)
+            }
             _ => {
                 let program = request.agent.split('/').next().unwrap_or_default();
                 let mut name = String::new();
                 for letter in program.chars().filter(|letter| !letter.is_control()) {
-                    if name.len() + letter.len_utf8() > NAME_MAX {
+                    if name.len() + letter.len_utf8() > MANAGER_LENGTH_MAX {
                         break;
                     }
                     name.push(letter);
@@ -37,70 +39,79 @@ impl Work<'_> {
 
     fn writer(&self) -> Writer {
         let subresource = subresource_name(self.inbound.request.subresource);
-        Writer { manager: self.manager(), subresource, now: self.now }
+        Writer { manager: self.field_manager(), subresource, now: self.now }
     }
 
-    /// Who manages a new object, defaulted and not yet admitted.
-    pub(super) fn owns_new(&mut self, object: &mut Object) -> Ownership {
-        let given =
-            if object.meta().managed_fields.is_some() { Given::take(object.meta_mut()) } else { Given::Nothing };
-        let created = Ownership::created(self.writer(), object, self.alike);
-        match given {
-            Given::These(managers) => Ownership::known(&created.over(managers, object)),
+    /// `object` must be defaulted but not yet admitted.
+    pub(super) fn ownership_after_create(&mut self, object: &mut Object) -> Ownership {
+        let submitted = if object.meta().managed_fields.is_some() {
+            SubmittedManagers::take(object.meta_mut())
+        } else {
+            SubmittedManagers::Keep
+        };
+        let created = Ownership::after_create(self.writer(), object, self.interner);
+        match submitted {
+            SubmittedManagers::Replace(managers) => {
+                Ownership::from_managers(&created.managers_on_top_of(managers, object))
+            }
             _ => created,
         }
     }
 
-    /// Who manages an object after a change; `sent` is what was asked for where admission may yet change it.
-    pub(super) fn owns_change(
+    /// `sent` is the submitted object, if admission may still change it.
+    pub(super) fn ownership_after_update(
         &mut self,
         entry: &KeyValue<Stored>,
         old: &Object,
         sent: Option<&Object>,
         next: &Object,
     ) -> Ownership {
-        entry.value.ownership().changed(self.writer(), old, sent, next, self.alike)
+        entry.value.ownership().after_update(self.writer(), old, sent, next, self.interner)
     }
 
-    /// Who manages an object after a change that belongs to nobody.
-    pub(super) fn owns_unnoticed(&mut self, entry: &KeyValue<Stored>, old: &Object, next: &Object) -> Ownership {
-        entry.value.ownership().unnoticed(old, next, self.alike)
+    /// For a change that has no field manager, such as a binding.
+    pub(super) fn ownership_after_untracked_update(
+        &mut self,
+        entry: &KeyValue<Stored>,
+        old: &Object,
+        next: &Object,
+    ) -> Ownership {
+        entry.value.ownership().after_untracked_update(old, next, self.interner)
     }
 
-    /// Takes what an update says of managed fields out of it; through a subresource it has no say.
-    pub(super) fn takes_given(&self, object: &mut Object) -> Given {
+    /// Removes `managedFields` from a submitted object. They are ignored in a subresource request.
+    pub(super) fn take_submitted_managers(&self, object: &mut Object) -> SubmittedManagers {
         if object.meta().managed_fields.is_none() {
-            return Given::Nothing;
+            return SubmittedManagers::Keep;
         }
-        let given = Given::take(object.meta_mut());
-        if self.inbound.request.subresource == Subresource::None { given } else { Given::Nothing }
+        let submitted = SubmittedManagers::take(object.meta_mut());
+        if self.inbound.request.subresource == Subresource::None { submitted } else { SubmittedManagers::Keep }
     }
 
-    /// Who manages an object that is replaced.
-    pub(super) fn owns_replacement(
+    pub(super) fn ownership_after_replace(
         &mut self,
         entry: &KeyValue<Stored>,
         old: &Object,
         sent: &Object,
-        given: Given,
+        submitted: SubmittedManagers,
     ) -> Ownership {
-        let base = match given {
-            // Nothing changes a status between what was sent and what is stored, so a row of reports stays one note.
-            Given::Nothing if self.inbound.request.subresource == Subresource::Status => {
-                return self.owns_change(entry, old, None, sent);
+        let base = match submitted {
+            // A status is stored as submitted, so consecutive status updates coalesce into one record.
+            SubmittedManagers::Keep if self.inbound.request.subresource == Subresource::Status => {
+                return self.ownership_after_update(entry, old, None, sent);
             }
-            Given::Nothing => return self.owns_change(entry, old, Some(sent), sent),
-            // Of an object that nobody manages nobody comes to manage anything.
-            Given::Reset => Managers::default(),
-            Given::These(managers) => managers,
+            SubmittedManagers::Keep => return self.ownership_after_update(entry, old, Some(sent), sent),
+            // An object without managers stays untracked.
+            SubmittedManagers::Reset => Managers::default(),
+            SubmittedManagers::Replace(managers) => managers,
         };
-        let known = Ownership::known(&base);
-        let changed = known.changed(self.writer(), old, Some(sent), sent, self.alike);
-        Ownership::known(&changed.managers(sent))
+        let known = Ownership::from_managers(&base);
+        let changed = known.after_update(self.writer(), old, Some(sent), sent, self.interner);
+        Ownership::from_managers(&changed.managers(sent))
     }
 
-    /// An object as the caller wants to see it.
-    pub(super) fn shown(&self, object: Object, ownership: &Ownership) -> Object {
-        if self.inbound.request.options.managed_fields { ownership.shown(object) } else { object }
+    /// Adds `managedFields` if the request wants them.
+    pub(super) fn for_response(&self, object: Object, ownership: &Ownership) -> Object {
+        if self.inbound.request.options.managed_fields { ownership.with_managed_fields(object) } else { object }
     }
 }

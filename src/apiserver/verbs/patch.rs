@@ -1,4 +1,4 @@
-//! Patch: applied to the object as JSON, then stored as an update.
+//! The `patch` verb: patches the object's JSON, then stores the result as an update.
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/patch.go`.
 
@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde_json::{Map, Value};
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::request::{Body, FieldValidation, Options, PatchType};
 use crate::status::{Details, Reason, Status};
 use crate::stored::Stored;
@@ -14,10 +14,10 @@ use crate::{decode, go_json, registry};
 use podlab_etcd::KeyValue;
 use podlab_model::decode::DecodeError;
 use podlab_model::patch::{self, PatchError, Schema};
-use podlab_model::{Kind, Object, declared_json, json_fault};
+use podlab_model::{Kind, Object, json_error, ordered_json};
 use podlab_printers::manifest;
 
-use super::{Current, Step, Work, apply, object_of, update};
+use super::{CurrentEntry, Step, WriteCtx, apply, object_of, update};
 
 /// The longest name of a field manager. Source: `FieldManagerMaxLength`.
 const MANAGER_LENGTH_MAX: usize = 128;
@@ -25,42 +25,43 @@ const MANAGER_LENGTH_MAX: usize = 128;
 const OPERATIONS_MAX: usize = 10_000;
 
 /// Patches an object or its status.
-///
-/// # Errors
-/// What a stage answers that refuses it.
-pub(crate) fn attempt(work: &mut Work<'_>, current: &Current) -> Result<Step, Box<Status>> {
-    let request = &work.inbound.request;
-    let Body::Patch(type_, patch) = &request.body else { return update::attempt(work, current) };
+pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
+    let request = &ctx.inbound.request;
+    let Body::Patch(type_, patch) = &request.body else { return update::attempt(ctx, current) };
     check_options(*type_, &request.options)?;
     if *type_ == PatchType::Apply {
-        return apply::attempt(work, current, patch);
+        return apply::attempt(ctx, current, patch);
     }
     if let (PatchType::Strategic, Kind::Custom(_)) = (*type_, request.kind) {
-        return Err(no_strategic_merge());
+        return Err(strategic_merge_unsupported());
     }
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(work.not_found()) };
-    let shown = if speaks_of_managed_fields(patch) { entry.value.ownership().shown(old.clone()) } else { old.clone() };
-    let value = patched(*type_, &shown, patch)?;
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
+    let base = if touches_managed_fields(patch) {
+        entry.value.ownership().with_managed_fields(old.clone())
+    } else {
+        old.clone()
+    };
+    let value = apply_patch(*type_, &base, patch)?;
     let (mut object, unknown) =
-        decode::patched(request.kind, value).map_err(|error| undecodable(*type_, patch, &error, entry, &old))?;
-    let faults = decode::strict_faults(&unknown, &request.options);
+        decode::patched(request.kind, value).map_err(|error| decode_error(*type_, patch, &error, entry, &old))?;
+    let errors = decode::strict_errors(&unknown, &request.options);
     match request.options.field_validation {
-        FieldValidation::Strict if !faults.is_empty() => {
-            let why = format!("strict decoding error: {}", faults.join(", "));
+        FieldValidation::Strict if !errors.is_empty() => {
+            let reason = format!("strict decoding error: {}", errors.join(", "));
             return Err(match type_ {
-                PatchType::Strategic => invalid_patch(patch, &why),
-                _ => invalid(&whole(*type_, patch, entry, &old), &why),
+                PatchType::Strategic => invalid_patch(patch, &reason),
+                _ => invalid(&patched_json(*type_, patch, entry, &old), &reason),
             });
         }
-        FieldValidation::Warn => work.warnings.extend(faults.into_iter().map(Arc::from)),
+        FieldValidation::Warn => ctx.warnings.extend(errors.into_iter().map(Arc::from)),
         _ => {}
     }
-    update::check_names(&mut object, work)?;
-    registry::default(&mut object);
-    update::replace(work, entry, &old, object)
+    update::check_names(&mut object, ctx)?;
+    registry::apply_defaults(&mut object);
+    update::replace(ctx, entry, &old, object)
 }
 
-fn patched(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, Box<Status>> {
+fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, Box<Status>> {
     let before = old.to_value();
     if type_ != PatchType::Json && !patch.is_object() {
         let found = match patch {
@@ -80,12 +81,12 @@ fn patched(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, Box<S
     match type_ {
         PatchType::Json => patch::apply_json(&before, patch).map_err(|_| unprocessable()),
         PatchType::Merge | PatchType::Apply => Ok(patch::apply_merge(&before, patch)),
-        PatchType::Strategic => patch::apply_strategic(&before, patch, Schema::of_kind(old.kind().name()))
-            .map_err(|error| interpret(&error)),
+        PatchType::Strategic => patch::apply_strategic(&before, patch, Schema::for_kind(old.kind().name()))
+            .map_err(|error| strategic_merge_error(&error)),
     }
 }
 
-/// A JSON patch is a list of operations, and not too long a one.
+/// A JSON patch must be an array of at most `OPERATIONS_MAX` operations.
 fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
     let Value::Array(operations) = patch else {
         let found = if patch.is_object() { "object" } else { "string" };
@@ -105,7 +106,7 @@ fn check_operations(patch: &Value) -> Result<(), Box<Status>> {
 }
 
 /// Source: `interpretStrategicMergePatchError`.
-fn interpret(error: &PatchError) -> Box<Status> {
+fn strategic_merge_error(error: &PatchError) -> Box<Status> {
     match error {
         PatchError::NotAnObject | PatchError::PrimitiveList | PatchError::RetainKeys | PatchError::SetElementOrder => {
             Box::new(Status::bad_request(error.to_string()))
@@ -115,7 +116,7 @@ fn interpret(error: &PatchError) -> Box<Status> {
     }
 }
 
-/// What the server says when a JSON patch cannot be applied. Source: `errors.NewGenericServerResponse`.
+/// 422 for a JSON patch that cannot be applied. Source: `errors.NewGenericServerResponse`.
 pub(super) fn unprocessable() -> Box<Status> {
     let message = "the server rejected our request due to an error in our request";
     let mut status = Status::new(422, Reason::Invalid, message);
@@ -123,7 +124,7 @@ pub(super) fn unprocessable() -> Box<Status> {
     Box::new(status)
 }
 
-fn undecodable(
+fn decode_error(
     type_: PatchType,
     patch: &Value,
     error: &DecodeError,
@@ -131,45 +132,45 @@ fn undecodable(
     old: &Object,
 ) -> Box<Status> {
     if type_ == PatchType::Strategic {
-        if let Some(fault) = json_fault::of_base64(&error.message) {
-            return invalid_patch(patch, &format!("error decoding from json: {fault}"));
+        if let Some(detail) = json_error::describe_base64(&error.message) {
+            return invalid_patch(patch, &format!("error decoding from json: {detail}"));
         }
-        return invalid_patch(patch, &go_json::conversion(error));
+        return invalid_patch(patch, &go_json::conversion_error(error));
     }
-    invalid(&whole(type_, patch, entry, old), &go_json::message(old.kind(), error))
+    invalid(&patched_json(type_, patch, entry, old), &go_json::unmarshal_error(old.kind(), error))
 }
 
-/// All that a patch has made of an object, as a refusal shows it.
-fn whole(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: &Object) -> String {
-    let mut before = entry.value.ownership().shown(old.clone()).to_value();
+/// The whole patched object, as error messages quote it.
+fn patched_json(type_: PatchType, patch: &Value, entry: &KeyValue<Stored>, old: &Object) -> String {
+    let mut before = entry.value.ownership().with_managed_fields(old.clone()).to_value();
     manifest::complete(old.kind(), &mut before);
     if type_ != PatchType::Json {
-        return declared_json::patched(&patch::apply_merge(&before, patch), patch);
+        return ordered_json::encode_patched(&patch::apply_merge(&before, patch), patch);
     }
     let after = patch::apply_json(&before, patch).unwrap_or(before);
-    let mut reached = Value::Object(Map::new());
+    let mut touched = Value::Object(Map::new());
     for path in patch.as_array().into_iter().flatten().filter_map(|operation| operation["path"].as_str()) {
-        let Some((holder, _)) = path.rsplit_once('/') else { continue };
-        let place = holder.split('/').skip(1).fold(&mut reached, |place, step| &mut place[step]);
+        let Some((parent, _)) = path.rsplit_once('/') else { continue };
+        let place = parent.split('/').skip(1).fold(&mut touched, |place, step| &mut place[step]);
         if place.is_null() {
             *place = Value::Object(Map::new());
         }
     }
-    declared_json::patched(&after, &reached)
+    ordered_json::encode_patched(&after, &touched)
 }
 
-fn invalid_patch(patch: &Value, why: &str) -> Box<Status> {
-    invalid(&patch::go_print(patch), why)
+fn invalid_patch(patch: &Value, reason: &str) -> Box<Status> {
+    invalid(&patch::go_print(patch), reason)
 }
 
-fn invalid(what: &str, why: &str) -> Box<Status> {
+fn invalid(value: &str, reason: &str) -> Box<Status> {
     let mut errors = Errors::default();
-    errors.invalid("patch", what, why);
+    errors.invalid("patch", value, reason);
     Box::new(errors.into_invalid("", ""))
 }
 
-/// Whether a patch may touch `metadata.managedFields`, which are worked out only when they are needed.
-fn speaks_of_managed_fields(patch: &Value) -> bool {
+/// Whether a patch may touch `metadata.managedFields`, which are computed only on demand.
+fn touches_managed_fields(patch: &Value) -> bool {
     let at = |operation: &Value, field: &str| {
         let path = operation[field].as_str();
         path.is_some_and(|path| path.starts_with("/metadata/managedFields") || matches!(path, "" | "/metadata"))
@@ -197,7 +198,7 @@ pub(super) fn check_options(type_: PatchType, options: &Options) -> Result<(), B
 }
 
 /// Custom objects have no merge keys. Source: `negotiation.NewUnsupportedMediaTypeError`.
-fn no_strategic_merge() -> Box<Status> {
+fn strategic_merge_unsupported() -> Box<Status> {
     let message = "the body of the request was in an unknown format - accepted media types include: \
                    application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml";
     Box::new(Status::new(415, Reason::UnsupportedMediaType, message))

@@ -1,4 +1,4 @@
-//! Log, exec, attach and port-forward: the server checks that there is such a container, and hands the connection on to the kubelet.
+//! The `log`, `exec`, `attach` and `portforward` subresources: validates the container, then proxies to the kubelet.
 //!
 //! Source: `pkg/registry/core/pod/strategy.go`, `LogLocation`, `ExecLocation`, `AttachLocation`, `PortForwardLocation`.
 
@@ -12,26 +12,26 @@ use crate::stored::Stored;
 use podlab_etcd::Store;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
-use super::{Step, Work};
+use super::{Step, WriteCtx};
 
-/// The annotation that names the container kubectl means when it names none.
+/// The annotation that names a Pod's default container.
 const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 
-/// The node whose kubelet has the answer.
+/// Finds the node whose kubelet serves the request.
 ///
 /// # Errors
 /// 404 without such a Pod, 400 without such a container or node.
 pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload, Box<Status>> {
-    let key = storage_key::of(Kind::Pod, &request.namespace, &request.name);
+    let key = storage_key::for_object(Kind::Pod, &request.namespace, &request.name);
     let pod = store.get(&key).and_then(|entry| Stored::peek(entry)).and_then(Pod::of);
     let Some(pod) = pod else { return Err(Box::new(Status::not_found(Kind::Pod, &request.name))) };
-    let asked = match &request.body {
+    let container = match &request.body {
         Body::Log(options) => options.container.as_deref(),
         Body::Exec(options) | Body::Attach(options) => options.container.as_deref(),
         _ => None,
     };
     if request.body != Body::PortForward {
-        check_container(pod, asked.unwrap_or_default())?;
+        check_container(pod, container.unwrap_or_default())?;
     }
     let node = pod.node_name();
     if !node.is_empty() {
@@ -44,13 +44,10 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
     }
 }
 
-/// The same for a connection that admission may refuse.
-///
-/// # Errors
-/// What admission says, or [`locate`].
-pub(crate) fn attempt(work: &mut Work<'_>) -> Result<Step, Box<Status>> {
-    let found = locate(&work.inbound.request, work.store)?;
-    let request = &work.inbound.request;
+/// Like [`locate`], and also runs validating admission for the connection.
+pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
+    let found = locate(&ctx.inbound.request, ctx.store)?;
+    let request = &ctx.inbound.request;
     let (kind, options) = match &request.body {
         Body::Exec(options) => (
             "PodExecOptions",
@@ -68,16 +65,16 @@ pub(crate) fn attempt(work: &mut Work<'_>) -> Result<Step, Box<Status>> {
     for (field, value) in options.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
         object[field] = value.clone();
     }
-    admission::validate_part(|| (object, Value::Null), None, &mut work.review())?;
+    admission::validate_subresource(|| (object, Value::Null), None, &mut ctx.admission_ctx())?;
     Ok(found.into())
 }
 
-fn check_container(pod: &Pod, asked: &str) -> Result<(), Box<Status>> {
+fn check_container(pod: &Pod, container: &str) -> Result<(), Box<Status>> {
     let name = pod.metadata.name();
     let init: Vec<_> = pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()).collect();
     let main: Vec<_> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
-    let refused = |message: String| Err(Box::new(Status::bad_request(message)));
-    if asked.is_empty() {
+    let bad_request = |message: String| Err(Box::new(Status::bad_request(message)));
+    if container.is_empty() {
         if main.len() == 1 || pod.metadata.annotation(DEFAULT_CONTAINER).is_some() {
             return Ok(());
         }
@@ -85,11 +82,11 @@ fn check_container(pod: &Pod, asked: &str) -> Result<(), Box<Status>> {
         if !init.is_empty() {
             choice.push_str(&format!(" or one of the init containers: [{}]", init.join(" ")));
         }
-        return refused(format!("a container name must be specified for pod {name}, {choice}"));
+        return bad_request(format!("a container name must be specified for pod {name}, {choice}"));
     }
     let mut ephemeral = pod.spec.ephemeral_containers.iter().flatten();
-    if main.contains(&asked) || init.contains(&asked) || ephemeral.any(|one| one.name == asked) {
+    if main.contains(&container) || init.contains(&container) || ephemeral.any(|one| one.name == container) {
         return Ok(());
     }
-    refused(format!("container {asked} is not valid for pod {name}"))
+    bad_request(format!("container {container} is not valid for pod {name}"))
 }

@@ -1,4 +1,4 @@
-//! Scale: the number of replicas of a workload, without knowing what kind it is.
+//! The `scale` subresource of workloads and custom resources.
 //!
 //! Source: `pkg/registry/apps/deployment/storage/storage.go`, `ScaleREST`.
 
@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::{Map, Value, json};
 
 use crate::admission;
-use crate::managed_fields::{self, Application, Ownership};
+use crate::managed_fields::{self, ApplyRequest, Ownership};
 use crate::request::{Body, PatchType, Payload, Scale, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::Stored;
@@ -16,56 +16,53 @@ use podlab_model::metav1::LabelSelector;
 use podlab_model::{CustomObject, Meta, Object, Selector, patch};
 
 use super::update::{self, Change};
-use super::{Current, Reply, Step, Work, object_of};
+use super::{CurrentEntry, Reply, Step, WriteCtx, object_of};
 
-/// Reads or sets the number of replicas.
-///
-/// # Errors
-/// 404, or 405 for kinds that cannot be scaled.
-pub(crate) fn attempt(work: &mut Work<'_>, current: &Current) -> Result<Step, Box<Status>> {
-    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(work.not_found()) };
-    if let Body::Patch(type_, _) = &work.inbound.request.body {
-        super::patch::check_options(*type_, &work.inbound.request.options)?;
+/// Sets the number of replicas. Fails with 404 if the object does not exist or cannot be scaled.
+pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
+    let (Some(entry), Some(old)) = (current.as_deref(), object_of(current)) else { return Err(ctx.not_found()) };
+    if let Body::Patch(type_, _) = &ctx.inbound.request.body {
+        super::patch::check_options(*type_, &ctx.inbound.request.options)?;
     }
     let mut applied = None;
-    let wanted = match &work.inbound.request.body {
+    let desired = match &ctx.inbound.request.body {
         Body::Scale(replicas) => *replicas,
         Body::Patch(PatchType::Apply, configuration) => {
-            let (replicas, ownership) = apply(work, entry, &old, configuration)?;
+            let (replicas, ownership) = apply(ctx, entry, &old, configuration)?;
             applied = Some(ownership);
             replicas
         }
         Body::Patch(type_, patch) => {
-            let scale = of(&old).ok_or_else(|| work.not_found())?;
-            let wanted = patched(*type_, &scale, patch)?;
-            let revision = wanted["metadata"]["resourceVersion"].as_str().unwrap_or_default();
+            let scale = from_object(&old).ok_or_else(|| ctx.not_found())?;
+            let patched_scale = apply_patch(*type_, &scale, patch)?;
+            let revision = patched_scale["metadata"]["resourceVersion"].as_str().unwrap_or_default();
             if !revision.is_empty() && revision != scale.revision.to_string() {
                 return Err(Box::new(Status::modified(&old.key())));
             }
-            replicas_in(&wanted)?
+            replicas_in(&patched_scale)?
         }
         _ => return Err(Box::new(Status::bad_request("the request has no scale in its body"))),
     };
-    if wanted < 0 {
-        let mut errors = crate::field::Errors::default();
-        errors.invalid("spec.replicas", wanted, "must be greater than or equal to 0");
+    if desired < 0 {
+        let mut errors = crate::field_errors::Errors::default();
+        errors.invalid("spec.replicas", desired, "must be greater than or equal to 0");
         return Err(Box::new(errors.into_invalid("Scale.autoscaling", old.name())));
     }
     let mut object = old.clone();
     match &mut object {
         Object::Deployment(deployment) => {
-            Arc::make_mut(deployment).spec_mut().replicas = Some(wanted);
+            Arc::make_mut(deployment).spec_mut().replicas = Some(desired);
         }
-        Object::ReplicaSet(set) => Arc::make_mut(set).spec_mut().replicas = Some(wanted),
-        Object::StatefulSet(set) => Arc::make_mut(set).spec.get_or_insert_default().replicas = Some(wanted),
+        Object::ReplicaSet(set) => Arc::make_mut(set).spec_mut().replicas = Some(desired),
+        Object::StatefulSet(set) => Arc::make_mut(set).spec.get_or_insert_default().replicas = Some(desired),
         Object::ReplicationController(controller) => {
-            Arc::make_mut(controller).spec.get_or_insert_default().replicas = Some(wanted);
+            Arc::make_mut(controller).spec.get_or_insert_default().replicas = Some(desired);
         }
-        Object::Custom(custom) => set_custom(Arc::make_mut(custom), wanted).ok_or_else(|| work.not_found())?,
-        _ => return Err(work.not_found()),
+        Object::Custom(custom) => set_custom_replicas(Arc::make_mut(custom), desired).ok_or_else(|| ctx.not_found())?,
+        _ => return Err(ctx.not_found()),
     }
-    let shown = |object: &Object| of(object).map_or(Value::Null, |scale| scale.to_value());
-    admission::validate_part(|| (shown(&object), shown(&old)), Some(&old), &mut work.review())?;
+    let scale_json = |object: &Object| from_object(object).map_or(Value::Null, |scale| scale.to_value());
+    admission::validate_subresource(|| (scale_json(&object), scale_json(&old)), Some(&old), &mut ctx.admission_ctx())?;
     if object != old
         && let Some(generation) = object.meta().generation
     {
@@ -73,17 +70,19 @@ pub(crate) fn attempt(work: &mut Work<'_>, current: &Current) -> Result<Step, Bo
     }
     let ownership = match applied {
         Some(ownership) => ownership,
-        None => work.owns_change(entry, &old, None, &object),
+        None => ctx.ownership_after_update(entry, &old, None, &object),
     };
-    Ok(match update::store(work, entry, &old, object, Change { ownership, ..Change::of("scale") })? {
-        step @ Step::Write(_) => step.replying(Reply::Scale),
-        Step::Answer(Payload::Object(object)) => Payload::Scale(of(&object).ok_or_else(|| work.not_found())?).into(),
+    Ok(match update::store(ctx, entry, &old, object, Change { ownership, ..Change::new("scale") })? {
+        step @ Step::Write(_) => step.with_reply(Reply::Scale),
+        Step::Respond(Payload::Object(object)) => {
+            Payload::Scale(from_object(&object).ok_or_else(|| ctx.not_found())?).into()
+        }
         other => other,
     })
 }
 
-/// A scale with a patch laid over it. It has no lists, so a strategic merge is a merge.
-fn patched(type_: PatchType, scale: &Scale, patch: &Value) -> Result<Value, Box<Status>> {
+/// A Scale has no lists, so a strategic merge patch equals a merge patch.
+fn apply_patch(type_: PatchType, scale: &Scale, patch: &Value) -> Result<Value, Box<Status>> {
     match type_ {
         PatchType::Json => patch::apply_json(&scale.to_value(), patch).map_err(|_| super::patch::unprocessable()),
         _ => Ok(patch::apply_merge(&scale.to_value(), patch)),
@@ -100,11 +99,11 @@ fn replicas_in(scale: &Value) -> Result<i32, Box<Status>> {
     }
 }
 
-/// Server-side apply of a scale: what it says of replicas is applied to the workload, where others may have a say in them.
+/// Server-side apply of a Scale: applies its replicas to the workload, where they may conflict with other managers.
 ///
 /// Source: `managedfields/scalehandler.go`.
 fn apply(
-    work: &Work<'_>,
+    ctx: &WriteCtx<'_>,
     entry: &KeyValue<Stored>,
     old: &Object,
     configuration: &Value,
@@ -114,65 +113,65 @@ fn apply(
         let message = format!("invalid object type: {}, Kind={}", text("apiVersion"), text("kind"));
         return Err(Box::new(Status::bad_request(message)));
     }
-    let (request, kind) = (&work.inbound.request, old.kind());
+    let (request, kind) = (&ctx.inbound.request, old.kind());
     let path = match old {
         Object::Custom(custom) => custom.kind.definition().scale.as_ref().map(|scale| scale.spec_replicas_path.clone()),
         _ => Some(".spec.replicas".to_owned()),
     };
-    let path = path.ok_or_else(|| work.not_found())?;
-    let says = &configuration["spec"]["replicas"];
+    let path = path.ok_or_else(|| ctx.not_found())?;
+    let requested = &configuration["spec"]["replicas"];
     let mut parent = json!({"apiVersion": kind.api_version(), "kind": kind.name(), "metadata": {"name": old.name()}});
-    if !says.is_null() {
+    if !requested.is_null() {
         let steps = path.split('.').filter(|step| !step.is_empty());
         *steps.fold(&mut parent, |place, step| &mut place[step]) = replicas_in(configuration)?.into();
     }
-    let wanted = Application {
+    let apply_request = ApplyRequest {
         configuration: &parent,
         manager: request.options.field_manager.as_deref().unwrap_or_default(),
         force: request.options.force,
         kind,
         subresource: "scale",
-        now: work.now,
+        now: ctx.now,
     };
     let managers = entry.value.ownership().managers(old);
-    let (value, managers) = managed_fields::apply(Some(old), managers, wanted).map_err(|mut refusal| {
-        // The others are met in the scale, not in the workload.
-        let (there, here) = (format!("using {}", kind.api_version()), "using autoscaling/v1");
-        refusal.message = refusal.message.replace(&there, here).replace(&path, ".spec.replicas");
-        for cause in refusal.details.iter_mut().flat_map(|details| &mut details.causes) {
-            cause.message = cause.message.replace(&there, here);
+    let (value, managers) = managed_fields::apply(Some(old), managers, apply_request).map_err(|mut status| {
+        // Report conflicts in terms of the Scale, not the workload.
+        let (workload_version, scale_version) = (format!("using {}", kind.api_version()), "using autoscaling/v1");
+        status.message = status.message.replace(&workload_version, scale_version).replace(&path, ".spec.replicas");
+        for cause in status.details.iter_mut().flat_map(|details| &mut details.causes) {
+            cause.message = cause.message.replace(&workload_version, scale_version);
             cause.field = cause.field.replace(&path, ".spec.replicas");
         }
-        refusal
+        status
     })?;
     let replicas = path.split('.').filter(|step| !step.is_empty()).fold(&value, |place, step| &place[step]);
     let replicas = replicas.as_i64().and_then(|number| i32::try_from(number).ok()).unwrap_or(1);
-    Ok((replicas, Ownership::known(&managers)))
+    Ok((replicas, Ownership::from_managers(&managers)))
 }
 
-/// Whether a request is about a scale that is to be changed.
+/// Whether a request writes the `scale` subresource.
 pub(crate) fn is_write(verb: Verb, subresource: Subresource) -> bool {
     subresource == Subresource::Scale && verb != Verb::Get
 }
 
-/// The scale of a workload.
+/// `None` for kinds that cannot be scaled.
 #[must_use]
-pub(crate) fn of(object: &Object) -> Option<Scale> {
+pub(crate) fn from_object(object: &Object) -> Option<Scale> {
     let (spec_replicas, status_replicas, selector) = match object {
         Object::Deployment(deployment) => {
             let spec = deployment.spec.as_ref()?;
             let status = deployment.status.as_ref().and_then(|status| status.replicas);
-            (spec.replicas.unwrap_or(1), status.unwrap_or(0), text(&spec.selector))
+            (spec.replicas.unwrap_or(1), status.unwrap_or(0), selector_string(&spec.selector))
         }
         Object::ReplicaSet(set) => {
             let spec = set.spec.as_ref()?;
             let status = set.status.as_ref().map_or(0, |status| status.replicas);
-            (spec.replicas.unwrap_or(1), status, text(&spec.selector))
+            (spec.replicas.unwrap_or(1), status, selector_string(&spec.selector))
         }
         Object::StatefulSet(set) => {
             let spec = set.spec.as_ref()?;
             let status = set.status.as_ref().map_or(0, |status| status.replicas);
-            (spec.replicas.unwrap_or(1), status, text(&spec.selector))
+            (spec.replicas.unwrap_or(1), status, selector_string(&spec.selector))
         }
         Object::ReplicationController(controller) => {
             let spec = controller.spec.as_ref()?;
@@ -182,8 +181,9 @@ pub(crate) fn of(object: &Object) -> Option<Scale> {
         }
         Object::Custom(custom) => {
             let paths = custom.kind.definition().scale.as_ref()?;
-            let number = |path: &str| custom.at(path).and_then(Value::as_i64).and_then(|it| i32::try_from(it).ok());
-            let selector = paths.label_selector_path.as_deref().and_then(|path| custom.at(path)?.as_str());
+            let number =
+                |path: &str| custom.get_path(path).and_then(Value::as_i64).and_then(|it| i32::try_from(it).ok());
+            let selector = paths.label_selector_path.as_deref().and_then(|path| custom.get_path(path)?.as_str());
             let (spec, status) = (number(&paths.spec_replicas_path), number(&paths.status_replicas_path));
             (spec.unwrap_or(0), status.unwrap_or(0), selector.unwrap_or_default().into())
         }
@@ -201,8 +201,8 @@ pub(crate) fn of(object: &Object) -> Option<Scale> {
     })
 }
 
-/// Writes the number where the definition says that it stands.
-fn set_custom(object: &mut CustomObject, wanted: i32) -> Option<()> {
+/// Writes the replica count at the definition's `specReplicasPath`.
+fn set_custom_replicas(object: &mut CustomObject, replicas: i32) -> Option<()> {
     let path = &object.kind.definition().scale.as_ref()?.spec_replicas_path;
     let mut parts: Vec<&str> = path.split('.').filter(|part| !part.is_empty()).collect();
     let last = parts.pop()?;
@@ -210,10 +210,10 @@ fn set_custom(object: &mut CustomObject, wanted: i32) -> Option<()> {
     for part in parts {
         fields = fields.entry(part).or_insert_with(|| Value::Object(Map::new())).as_object_mut()?;
     }
-    fields.insert(last.to_owned(), wanted.into());
+    fields.insert(last.to_owned(), replicas.into());
     Some(())
 }
 
-fn text(selector: &LabelSelector) -> Arc<str> {
+fn selector_string(selector: &LabelSelector) -> Arc<str> {
     Selector::from_typed(Some(selector)).map(|selector| selector.to_string()).unwrap_or_default().into()
 }

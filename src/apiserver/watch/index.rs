@@ -1,4 +1,4 @@
-//! Which watches of a kind may want a change: those of everything, of its namespace, of its node, of its name.
+//! An index of the watches of one kind by namespace, object name and node.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -8,10 +8,10 @@ use podlab_model::{Object, Pod, Resource};
 
 use super::{Change, WatchId};
 
-/// The watches of one kind, by the narrowest thing that they ask for.
+/// Each watch is in one bucket, chosen by its most selective constraint.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
-    wide: BTreeSet<WatchId>,
+    cluster_wide: BTreeSet<WatchId>,
     by_namespace: BTreeMap<Arc<str>, BTreeSet<WatchId>>,
     by_name: BTreeMap<Arc<str>, BTreeSet<WatchId>>,
     by_node: BTreeMap<Arc<str>, BTreeSet<WatchId>>,
@@ -19,45 +19,45 @@ pub(super) struct Index {
 
 impl Index {
     pub(super) fn add(&mut self, id: WatchId, selection: &Selection) {
-        self.shelf(selection).insert(id);
+        self.bucket(selection).insert(id);
     }
 
     pub(super) fn remove(&mut self, id: WatchId, selection: &Selection) {
-        self.shelf(selection).remove(&id);
-        for shelves in [&mut self.by_namespace, &mut self.by_name, &mut self.by_node] {
-            shelves.retain(|_, shelf| !shelf.is_empty());
+        self.bucket(selection).remove(&id);
+        for buckets in [&mut self.by_namespace, &mut self.by_name, &mut self.by_node] {
+            buckets.retain(|_, bucket| !bucket.is_empty());
         }
     }
 
-    /// Calls `tell` with every watch that may want the change, each once.
-    pub(super) fn concerned(&self, change: &Change, mut tell: impl FnMut(WatchId)) {
-        let object = change.any();
-        self.wide.iter().for_each(|id| tell(*id));
-        let mut on = |shelves: &BTreeMap<Arc<str>, BTreeSet<WatchId>>, key: &str| {
-            shelves.get(key).into_iter().flatten().for_each(|id| tell(*id));
+    /// Calls `visit` once for each watch that may match the change.
+    pub(super) fn for_each_candidate(&self, change: &Change, mut visit: impl FnMut(WatchId)) {
+        let object = change.object();
+        self.cluster_wide.iter().for_each(|id| visit(*id));
+        let mut visit_bucket = |buckets: &BTreeMap<Arc<str>, BTreeSet<WatchId>>, key: &str| {
+            buckets.get(key).into_iter().flatten().for_each(|id| visit(*id));
         };
         if !self.by_namespace.is_empty() {
-            on(&self.by_namespace, object.namespace());
+            visit_bucket(&self.by_namespace, object.namespace());
         }
         if !self.by_name.is_empty() {
-            on(&self.by_name, object.name());
+            visit_bucket(&self.by_name, object.name());
         }
         if !self.by_node.is_empty() {
             let (before, after) = (node_of(change.before.as_ref()), node_of(change.after.as_ref()));
-            on(&self.by_node, after);
+            visit_bucket(&self.by_node, after);
             if before != after {
-                on(&self.by_node, before);
+                visit_bucket(&self.by_node, before);
             }
         }
     }
 
-    fn shelf(&mut self, selection: &Selection) -> &mut BTreeSet<WatchId> {
-        if let Some(node) = selection.required("spec.nodeName") {
+    fn bucket(&mut self, selection: &Selection) -> &mut BTreeSet<WatchId> {
+        if let Some(node) = selection.required_value("spec.nodeName") {
             self.by_node.entry(node.into()).or_default()
-        } else if let Some(name) = selection.required("metadata.name") {
+        } else if let Some(name) = selection.required_value("metadata.name") {
             self.by_name.entry(name.into()).or_default()
         } else if selection.namespace().is_empty() {
-            &mut self.wide
+            &mut self.cluster_wide
         } else {
             self.by_namespace.entry(Arc::clone(selection.namespace())).or_default()
         }

@@ -1,13 +1,12 @@
-//! Questions on their way to name servers, and what comes back: from CoreDNS in a Pod, from the cluster itself where none is installed,
-//! from the world outside.
+//! DNS resolution: queries to CoreDNS Pods, to the built-in resolver if no DNS add-on is installed, and to external servers.
 //!
-//! Reading order: `resolver`, `consultation`, `name_server`, `names`.
+//! Reading order: `resolver`, `lookup`, `name_server`, `built_in`.
 
-mod consultation;
+mod built_in;
+mod lookup;
 mod name_server;
-mod names;
 mod resolver;
 
+pub(super) use built_in::BuiltInDns;
 pub use name_server::NameServerState;
 pub(super) use name_server::{COMPONENTS, NameServer};
-pub(super) use names::Names;

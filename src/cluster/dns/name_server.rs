@@ -1,161 +1,159 @@
-//! Name servers in the Pods of this cluster: which are there, what their work costs them, and the file that tells them what to do.
+//! DNS servers running in Pods: finding them, accounting for their CPU and memory, and loading their Corefile.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use crate::world::Cluster;
+use crate::state::Cluster;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::ContainerId;
 use podlab_model::{Kind, ObjectKey};
-use podlab_network::dns::Effort;
+use podlab_network::dns::ServerUsage;
 use podlab_network::{CLUSTER_DOMAIN, CoreDns};
 
-use super::consultation::Consulted;
+use super::lookup::LookupReport;
 
-/// What name servers call themselves in the catalogue.
+/// Component names in the image catalogue.
 pub(crate) const COMPONENTS: [&str; 4] = ["coredns", "node-cache", "kube2sky", "skydns"];
-/// The accounts of a name server are settled when its memory has changed so much, or after this long.
-const SETTLE_BYTES: u64 = 1 << 20;
-const SETTLE_TIME: SimDuration = SimDuration::from_secs(1);
+/// Resource usage is charged to the container when memory has changed this much, or after the interval below.
+const ACCOUNTING_BYTES: u64 = 1 << 20;
+const ACCOUNTING_INTERVAL: SimDuration = SimDuration::from_secs(1);
 
-/// A name server in a container, with what it was booked last.
+/// A name server in a container, with its last accounted memory usage.
 #[derive(Clone, Debug)]
 pub(crate) struct NameServer {
     pub(crate) core: CoreDns,
-    part: Part,
-    /// The addresses that it takes over on its own node.
+    kind: ServerKind,
+    /// The addresses that it binds on its node (`-localip`).
     pub(super) binds: Vec<IpAddr>,
-    settled_at: SimTime,
-    held: u64,
+    accounted_at: SimTime,
+    memory_bytes: u64,
 }
 
-/// How much of the work a process does. **Not modelled.** What is lost with the store between the two older ones.
+/// **Not modelled.** Data loss in the etcd between kube2sky and SkyDNS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Part {
-    /// CoreDNS: all of it.
-    Whole,
-    /// kube2sky: it hears of Services, and writes down what they are called. What it has written stays when it ends.
-    Writer,
-    /// SkyDNS: it answers, from what stands there.
-    Reader,
+enum ServerKind {
+    CoreDns,
+    /// Watches Services and writes their records, which outlive the process.
+    Kube2Sky,
+    /// Serves the records that kube2sky wrote.
+    SkyDns,
 }
 
 impl NameServer {
-    /// The name server of a container that was started with these arguments.
     pub(crate) fn new(component: &str, arguments: &[String]) -> Self {
-        let binds = arguments.iter().position(|word| word == "-localip").and_then(|index| arguments.get(index + 1));
+        let binds = arguments.iter().position(|arg| arg == "-localip").and_then(|index| arguments.get(index + 1));
         let binds = binds.map(|list| list.split(',').filter_map(|ip| ip.parse().ok()).collect());
-        let part = match component {
-            "kube2sky" => Part::Writer,
-            "skydns" => Part::Reader,
-            _ => Part::Whole,
+        let kind = match component {
+            "kube2sky" => ServerKind::Kube2Sky,
+            "skydns" => ServerKind::SkyDns,
+            _ => ServerKind::CoreDns,
         };
         let (core, binds) = (CoreDns::default(), binds.unwrap_or_default());
-        Self { core, part, binds, settled_at: SimTime::ZERO, held: 0 }
+        Self { core, kind, binds, accounted_at: SimTime::ZERO, memory_bytes: 0 }
     }
 
-    /// Lines for its log since this was asked last; the older ones have those of the catalogue.
-    pub(crate) fn take_lines(&mut self) -> Vec<String> {
-        let lines = self.core.take_lines();
-        if self.part == Part::Whole { lines } else { Vec::new() }
+    /// Drains the log. The log lines of kube2sky and SkyDNS come from the image catalogue instead.
+    pub(crate) fn take_log_lines(&mut self) -> Vec<String> {
+        let lines = self.core.take_log_lines();
+        if self.kind == ServerKind::CoreDns { lines } else { Vec::new() }
     }
 
-    /// What stands in the place of a Corefile where there is none.
+    /// An equivalent Corefile for servers that have none.
     fn fixed_corefile(&self, arguments: &[String]) -> Option<String> {
-        let domain = arguments.iter().find_map(|word| word.strip_prefix("-domain=")).unwrap_or(CLUSTER_DOMAIN);
-        match self.part {
-            Part::Whole => None,
-            Part::Writer => Some(format!(".:53 {{\n kubernetes {domain}\n}}\n")),
-            Part::Reader => Some(".:53 {\n forward . /etc/resolv.conf\n}\n".to_owned()),
+        let domain = arguments.iter().find_map(|arg| arg.strip_prefix("-domain=")).unwrap_or(CLUSTER_DOMAIN);
+        match self.kind {
+            ServerKind::CoreDns => None,
+            ServerKind::Kube2Sky => Some(format!(".:53 {{\n kubernetes {domain}\n}}\n")),
+            ServerKind::SkyDns => Some(".:53 {\n forward . /etc/resolv.conf\n}\n".to_owned()),
         }
     }
 }
 
-/// A name server in a Pod, as it can be seen.
+/// A read-only view of a name server in a Pod.
 #[derive(Clone, Debug)]
 pub struct NameServerState {
-    /// Its Pod.
     pub pod: ObjectKey,
-    /// The machine.
     pub node: Arc<str>,
-    /// Whether its process runs.
     pub is_up: bool,
-    /// Whether it has heard of everything that it answers for.
+    /// Whether its informers have synced.
     pub is_ready: bool,
-    /// What it has done.
-    pub effort: Effort,
-    /// How long a question waits that comes now.
+    /// Query counters and resource usage.
+    pub effort: ServerUsage,
+    /// The current queueing delay.
     pub wait: SimDuration,
-    /// How many answers it keeps.
+    /// The number of cached responses.
     pub cached: usize,
 }
 
 impl Cluster {
-    /// The name servers that run in Pods of this cluster, each as it was started last.
+    /// The latest name server instance of each Pod.
     #[must_use]
     pub fn name_servers(&self) -> Vec<NameServerState> {
         let mut states: Vec<NameServerState> = Vec::new();
-        let answering = self.doors.name_servers().filter(|(_, _, server)| server.part != Part::Writer);
-        for (index, (worker, container), server) in answering {
-            let machine = &self.workers[worker].machine;
+        let answering = self.network_addons.name_servers().filter(|(_, _, server)| server.kind != ServerKind::Kube2Sky);
+        for (index, (node_index, container), server) in answering {
+            let machine = &self.nodes[node_index].machine;
             let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
             let Some(config) = sandbox.map(|sandbox| &sandbox.config) else { continue };
             let pod = ObjectKey::new(Kind::Pod, &*config.namespace, &*config.name);
             states.retain(|state| state.pod != pod);
-            let is_up = self.is_door_up(index);
+            let is_up = self.is_addon_up(index);
             states.push(NameServerState {
                 pod,
-                node: Arc::clone(&self.workers[worker].name),
+                node: Arc::clone(&self.nodes[node_index].name),
                 is_up,
                 is_ready: is_up && server.core.is_ready(),
-                effort: server.core.effort.clone(),
-                wait: server.core.effort.wait(self.now),
-                cached: server.core.cached(),
+                effort: server.core.usage.clone(),
+                wait: server.core.usage.queue_delay(self.now),
+                cached: server.core.cache_len(),
             });
         }
         states
     }
 
-    /// A name server that is up and takes questions.
+    /// The name server, if it is running and serving queries.
     pub(super) fn name_server(&self, index: usize) -> Option<&NameServer> {
-        let answers = |server: &&NameServer| server.part != Part::Writer && server.core.is_serving();
-        self.doors.name_server(index).filter(answers).filter(|_| self.is_door_up(index))
+        let answers = |server: &&NameServer| server.kind != ServerKind::Kube2Sky && server.core.is_serving();
+        self.network_addons.name_server(index).filter(answers).filter(|_| self.is_addon_up(index))
     }
 
-    /// Whoever knows the answer to a question that this name server is asked: itself, or the one beside it that has written it down.
-    pub(super) fn teller_of<'a>(&'a self, index: usize, own: &'a NameServer, name: &str) -> &'a CoreDns {
-        if own.part != Part::Reader {
-            return &own.core;
+    /// The server that holds the records for `name`: the queried one or, for SkyDNS, the kube2sky in its Pod.
+    pub(super) fn record_source<'a>(&'a self, index: usize, queried: &'a NameServer, name: &str) -> &'a CoreDns {
+        if queried.kind != ServerKind::SkyDns {
+            return &queried.core;
         }
-        let (worker, container) = self.doors.place(index);
-        let machine = &self.workers[worker].machine;
+        let (node_index, container) = self.network_addons.location(index);
+        let machine = &self.nodes[node_index].machine;
         let sandbox = |container| machine.container(container).map(|one| one.sandbox);
-        let is_beside = |(_, place, other): &(usize, (usize, ContainerId), &NameServer)| {
-            other.part == Part::Writer && place.0 == worker && sandbox(place.1) == sandbox(container)
+        let is_sibling = |(_, location, other): &(usize, (usize, ContainerId), &NameServer)| {
+            other.kind == ServerKind::Kube2Sky && location.0 == node_index && sandbox(location.1) == sandbox(container)
         };
-        let writer = self.doors.name_servers().filter(is_beside).last().map(|(.., server)| &server.core);
-        writer.filter(|writer| writer.is_for(name)).unwrap_or(&own.core)
+        let writer = self.network_addons.name_servers().filter(is_sibling).last().map(|(.., server)| &server.core);
+        writer.filter(|writer| writer.is_cluster_name(name)).unwrap_or(&queried.core)
     }
 
-    pub(super) fn name_server_at(&self, worker: usize, to: SocketAddr) -> Option<usize> {
-        let machine = &self.workers[worker].machine;
-        let is_there = |container: ContainerId| {
+    pub(super) fn name_server_at(&self, node_index: usize, to: SocketAddr) -> Option<usize> {
+        let machine = &self.nodes[node_index].machine;
+        let has_address = |container: ContainerId| {
             let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
             sandbox.is_some_and(|sandbox| sandbox.config.ip == Some(to.ip()) && sandbox.is_ready)
         };
-        let own = self.doors.name_servers().filter(|(_, place, _)| place.0 == worker && is_there(place.1));
-        own.map(|(index, ..)| index).find(|index| self.name_server(*index).is_some())
+        let candidates = self
+            .network_addons
+            .name_servers()
+            .filter(|(_, location, _)| location.0 == node_index && has_address(location.1));
+        candidates.map(|(index, ..)| index).find(|index| self.name_server(*index).is_some())
     }
 
-    /// Reads the Corefile of a name server that begins, or looks at it again.
+    /// Loads the Corefile at startup (`is_first`) or reloads it.
     pub(crate) fn read_corefile(&mut self, index: usize, is_first: bool) {
-        let (now, (worker, container)) = (self.now, self.doors.place(index));
-        let machine = &mut self.worker_mut(worker).machine;
+        let (now, (node_index, container)) = (self.now, self.network_addons.location(index));
+        let machine = &mut self.node_mut(node_index).machine;
         let Some(running) = machine.container(container) else { return };
         let (argv, env, sandbox) = (Arc::clone(&running.argv), running.env.clone(), running.sandbox);
-        let file = argv.iter().position(|word| word == "-conf").and_then(|index| argv.get(index + 1));
+        let file = argv.iter().position(|arg| arg == "-conf").and_then(|index| argv.get(index + 1));
         let file = file.map_or("Corefile", String::as_str);
-        // The cache of a node makes its file out of another one.
+        // The node-local cache generates its Corefile from a template.
         let text = machine
             .read_file(now, container, file)
             .or_else(|_| machine.read_file(now, container, "/etc/coredns/Corefile.base"));
@@ -165,60 +163,63 @@ impl Cluster {
             .replace("__PILLAR__CLUSTER__DNS__", &upstream)
             .replace("__PILLAR__UPSTREAM__SERVERS__", "/etc/resolv.conf");
         let resolv = machine.sandbox(sandbox).map(|sandbox| sandbox.config.dns.nameservers.clone()).unwrap_or_default();
-        let Some(server) = self.doors.name_server_mut(index) else { return };
+        let Some(server) = self.network_addons.name_server_mut(index) else { return };
         let text = server.fixed_corefile(&argv).unwrap_or(text);
         if !is_first {
             return server.core.reload(&text, &resolv);
         }
         if let Err(error) = server.core.load(&text, &resolv) {
-            let machine = &mut self.worker_mut(worker).machine;
-            machine.say(now, container, &error.to_string());
-            machine.end_component(now, container, 1);
-            self.set_machine_wake(worker);
+            let machine = &mut self.node_mut(node_index).machine;
+            machine.write_component_log(now, container, &error.to_string());
+            machine.exit_component(now, container, 1);
+            self.schedule_machine_wake(node_index);
         }
     }
 
-    /// Books a question with everybody who was asked.
-    pub(super) fn book(&mut self, consulted: &Consulted) {
-        for (choice, sender) in &consulted.led {
-            self.network.1.lead(choice, (sender.ip, sender.port), self.now);
+    /// Applies a lookup's side effects to every node and server involved.
+    pub(super) fn record_lookup(&mut self, lookup: &LookupReport) {
+        for (choice, sender) in &lookup.routed {
+            self.network.1.record_choice(choice, (sender.ip, sender.port), self.now);
         }
-        // Whoever was led to the dead may find somebody else the next time.
-        self.traffic_random = consulted.random.clone();
-        if consulted.stops.iter().all(|stop| stop.door.is_none()) {
+        // Advance the random stream, so that a retry after a dead endpoint can pick another.
+        self.traffic_random = lookup.random.clone();
+        if lookup.exchanges.iter().all(|exchange| exchange.addon_index.is_none()) {
             return;
         }
         let now = self.now;
-        for stop in &consulted.stops {
-            let Some(index) = stop.door else { continue };
-            let (own, milli) = (self.sender_of_door(index).ip, self.processor_of_door(index));
-            let Some(server) = self.doors.name_server_mut(index) else { continue };
-            server.core.effort.take(now, milli);
-            server.core.took(&stop.question, &stop.reply, own, now);
-            let held = server.core.effort.memory(now, milli, server.core.objects(), server.core.cached());
-            if held.abs_diff(server.held) >= SETTLE_BYTES || now.since(server.settled_at) >= SETTLE_TIME {
-                (server.held, server.settled_at) = (held, now);
-                let spent = server.core.effort.book();
-                self.settle_door(index, held, spent);
-            } else if server.core.has_lines() {
-                self.write_door_lines(index);
+        for exchange in &lookup.exchanges {
+            let Some(index) = exchange.addon_index else { continue };
+            let (server_ip, cpu_milli) = (self.addon_sender(index).ip, self.addon_cpu_milli(index));
+            let Some(server) = self.network_addons.name_server_mut(index) else { continue };
+            server.core.usage.enqueue(now, cpu_milli);
+            server.core.record_query(&exchange.query, &exchange.reply, server_ip, now);
+            let memory_bytes =
+                server.core.usage.memory(now, cpu_milli, server.core.object_count(), server.core.cache_len());
+            if memory_bytes.abs_diff(server.memory_bytes) >= ACCOUNTING_BYTES
+                || now.since(server.accounted_at) >= ACCOUNTING_INTERVAL
+            {
+                (server.memory_bytes, server.accounted_at) = (memory_bytes, now);
+                let cpu_time = server.core.usage.take_cpu_time();
+                self.charge_addon_usage(index, memory_bytes, cpu_time);
+            } else if server.core.has_log_lines() {
+                self.flush_addon_log(index);
             }
         }
     }
 
-    fn settle_door(&mut self, index: usize, held: u64, spent: SimDuration) {
-        let (now, (worker, container)) = (self.now, self.doors.place(index));
-        let machine = &mut self.worker_mut(worker).machine;
-        machine.spend_for_component(now, container, spent);
-        machine.set_component_memory(now, container, held);
-        self.write_door_lines(index);
-        self.set_machine_wake(worker);
+    fn charge_addon_usage(&mut self, index: usize, memory_bytes: u64, cpu_time: SimDuration) {
+        let (now, (node_index, container)) = (self.now, self.network_addons.location(index));
+        let machine = &mut self.node_mut(node_index).machine;
+        machine.charge_component_cpu(now, container, cpu_time);
+        machine.set_component_memory(now, container, memory_bytes);
+        self.flush_addon_log(index);
+        self.schedule_machine_wake(node_index);
     }
 
-    /// How many thousandths of a processor the container of a door may use.
-    fn processor_of_door(&self, index: usize) -> u64 {
-        let (worker, container) = self.doors.place(index);
-        let machine = &self.workers[worker].machine;
+    /// The container's CPU limit in millicores, or else the machine's capacity.
+    fn addon_cpu_milli(&self, index: usize) -> u64 {
+        let (node_index, container) = self.network_addons.location(index);
+        let machine = &self.nodes[node_index].machine;
         let limit = machine.container(container).and_then(|container| container.config.cpu_limit_milli);
         limit.unwrap_or(machine.config().cpu_milli)
     }

@@ -1,23 +1,23 @@
-//! Whoever needs an address: processes, which ask one question at a time, and declared clients, whose resolver does it for them.
+//! DNS clients: single queries from processes, and a stub resolver for load clients.
 
 use std::net::IpAddr;
 
+use crate::connection_path::Sender;
 use crate::signal::Signal;
+use crate::state::Cluster;
 use crate::traffic::{Hop, Origin};
-use crate::way::Sender;
-use crate::world::Cluster;
 use podlab_engine::SimDuration;
 use podlab_machine::DnsConfig;
-use podlab_machine::cri::{DnsOutcome, OutgoingResult, RecordType, address_of};
-use podlab_network::proxy::conntrack::UDP_STAYS;
-use podlab_network::{CLUSTER_DNS, Denial, Told};
+use podlab_machine::cri::{DnsOutcome, OutgoingResult, RecordType, resolved_address};
+use podlab_network::proxy::conntrack::UDP_TIMEOUT;
+use podlab_network::{CLUSTER_DNS, Denial, QueryResult};
 
-/// Answers that come later than this make a client wait before it connects.
-const NOTICEABLE: SimDuration = SimDuration::from_millis(5);
+/// Only lookups slower than this delay a load client's connection.
+const SLOW_LOOKUP: SimDuration = SimDuration::from_millis(5);
 
 impl Cluster {
-    /// A process asks a name server.
-    pub(crate) fn ask_name_server(
+    /// Sends a process's query and schedules the response.
+    pub(crate) fn query_name_server(
         &mut self,
         origin: Origin,
         sender: &Sender,
@@ -25,30 +25,30 @@ impl Cluster {
         name: &str,
         record: RecordType,
     ) {
-        let consulted = self.consult(sender, server, name, record);
-        self.book(&consulted);
-        match consulted.told {
-            Told::Answer(outcome) => {
-                let door = consulted.stops.last().and_then(|stop| stop.door);
-                let answer = Hop::Named { origin, outcome, door };
-                self.after(consulted.spent, Signal::Hop(Box::new(answer)));
+        let lookup = self.dns_lookup(sender, server, name, record);
+        self.record_lookup(&lookup);
+        match lookup.result {
+            QueryResult::Response(outcome) => {
+                let addon_index = lookup.exchanges.last().and_then(|exchange| exchange.addon_index);
+                let hop = Hop::DnsResponse { origin, outcome, addon_index };
+                self.schedule_after(lookup.elapsed, Signal::Hop(Box::new(hop)));
             }
-            Told::Refused => self.return_to(origin, OutgoingResult::Refused, consulted.spent),
-            // Whoever asks waits until its own patience ends.
-            Told::Silence => {}
+            QueryResult::Refused => self.send_result(origin, OutgoingResult::Refused, lookup.elapsed),
+            // The client waits for its own timeout.
+            QueryResult::NoResponse => {}
         }
     }
 
-    /// The answer of a name server arrives, unless the server has died over it.
-    pub(crate) fn on_named(&mut self, origin: Origin, outcome: DnsOutcome, door: Option<usize>) {
-        if door.is_none_or(|door| self.is_door_up(door)) {
-            self.on_return(origin, OutgoingResult::Dns(outcome));
+    /// Delivers a response, unless the server has died in the meantime.
+    pub(crate) fn on_dns_response(&mut self, origin: Origin, outcome: DnsOutcome, addon_index: Option<usize>) {
+        if addon_index.is_none_or(|addon_index| self.is_addon_up(addon_index)) {
+            self.on_result(origin, OutgoingResult::Dns(outcome));
         }
     }
 
-    /// Whether the connection table of the sender's node swallows a question: it is full, or two questions of one socket have met in
-    /// it, both on their way to the address of a Service.
-    pub(crate) fn loses_question(
+    /// Whether conntrack on the sender's node drops a query: the table is full, or two queries from one socket to a Service IP
+    /// race to insert their entries.
+    pub(crate) fn conntrack_drops_query(
         &mut self,
         sender: &Sender,
         server: IpAddr,
@@ -56,76 +56,76 @@ impl Cluster {
         record: RecordType,
     ) -> bool {
         let Some(node) = &sender.node else { return false };
-        // The cache of a node has its questions passed by the table (`NOTRACK`).
-        if self.has_cache_on(node, server) {
+        // Queries to a node-local cache bypass conntrack (`NOTRACK`).
+        if self.has_node_local_cache(node, server) {
             return false;
         }
         let network = &mut self.network.1;
-        if !network.conntrack.admit(node, 1, self.now, UDP_STAYS) {
+        if !network.conntrack.try_insert(node, 1, self.now, UDP_TIMEOUT) {
             return true;
         }
-        let share = u64::from(network.proxy().dns_race);
-        // Only names are looked up for both families at once, and only an address that is exchanged makes two entries of one.
-        let is_exchanged = server == CLUSTER_DNS || network.table().by_ip(server).is_some();
-        if share == 0 || !is_exchanged || !matches!(record, RecordType::A | RecordType::Aaaa) {
+        let race_percent = u64::from(network.proxy().dns_race);
+        // The race needs parallel A and AAAA queries, and a destination that is subject to DNAT.
+        let is_dnat = server == CLUSTER_DNS || network.table().by_ip(server).is_some();
+        if race_percent == 0 || !is_dnat || !matches!(record, RecordType::A | RecordType::Aaaa) {
             return false;
         }
-        let is_apart = options.iter().any(|option| option.starts_with("single-request") || option == "use-vc");
-        let is_lost = !is_apart && self.traffic_random.below(100) < share;
+        let avoids_race = options.iter().any(|option| option.starts_with("single-request") || option == "use-vc");
+        let is_lost = !avoids_race && self.traffic_random.below(100) < race_percent;
         if is_lost {
             self.network.1.conntrack.fail_insert(node);
         }
         is_lost
     }
 
-    /// What a resolver finds out about a name, for a client that is no process: its address, and how long that took. Both
-    /// families of addresses are asked for, as `getaddrinfo` does.
+    /// Resolves a host for a load client; returns the address and the lookup time. Queries both A and AAAA, as `getaddrinfo`
+    /// does.
     pub(crate) fn resolve(&mut self, sender: &Sender, dns: &DnsConfig, host: &str) -> (Option<IpAddr>, SimDuration) {
         if let Ok(ip) = host.parse() {
             return (Some(ip), SimDuration::ZERO);
         }
-        let mut spent = SimDuration::ZERO;
-        for name in dns.names(host) {
-            let mut said = None;
+        let mut elapsed = SimDuration::ZERO;
+        for name in dns.search_names(host) {
+            let mut response = None;
             for server in (0..dns.attempts()).flat_map(|_| &dns.nameservers) {
-                let is_lost = self.loses_question(sender, *server, &dns.options, RecordType::A);
-                let consulted = self.consult(sender, *server, &name, RecordType::A);
-                // What is lost on the way is no work for anybody.
+                let is_lost = self.conntrack_drops_query(sender, *server, &dns.options, RecordType::A);
+                let lookup = self.dns_lookup(sender, *server, &name, RecordType::A);
+                // A dropped query costs the server nothing.
                 if !is_lost {
-                    self.book(&consulted);
+                    self.record_lookup(&lookup);
                 }
-                if let Some(door) = consulted.stops.last().and_then(|stop| stop.door) {
-                    let other = self.consult_again(sender, door, &name, RecordType::Aaaa);
-                    self.book(&other);
+                if let Some(addon_index) = lookup.exchanges.last().and_then(|exchange| exchange.addon_index) {
+                    let aaaa_lookup = self.dns_lookup_at(sender, addon_index, &name, RecordType::Aaaa);
+                    self.record_lookup(&aaaa_lookup);
                 }
-                let late = is_lost || matches!(consulted.told, Told::Silence) || consulted.spent > dns.timeout();
-                spent += if late { dns.timeout() } else { consulted.spent };
-                if let (Told::Answer(outcome), false) = (consulted.told, late) {
-                    said = Some(outcome);
+                let timed_out =
+                    is_lost || matches!(lookup.result, QueryResult::NoResponse) || lookup.elapsed > dns.timeout();
+                elapsed += if timed_out { dns.timeout() } else { lookup.elapsed };
+                if let (QueryResult::Response(outcome), false) = (lookup.result, timed_out) {
+                    response = Some(outcome);
                     break;
                 }
             }
-            match said {
-                // Nobody has answered: the other names are not tried.
-                None => return (None, spent),
+            match response {
+                // No server responded, so the remaining search domains are not tried.
+                None => return (None, elapsed),
                 Some(DnsOutcome::Records(records)) => {
-                    if let Some(ip) = address_of(&name, &records) {
-                        return (Some(ip), spent);
+                    if let Some(ip) = resolved_address(&name, &records) {
+                        return (Some(ip), elapsed);
                     }
                 }
                 Some(_) => {}
             }
         }
-        (None, spent)
+        (None, elapsed)
     }
 
-    /// Whether an answer has come so late that whoever waited for it begins later.
-    pub(crate) fn is_noticeable(spent: SimDuration) -> bool {
-        spent > NOTICEABLE
+    pub(crate) fn is_slow_lookup(elapsed: SimDuration) -> bool {
+        elapsed > SLOW_LOOKUP
     }
 
-    /// `/etc/resolv.conf` of a client in a namespace that is no Pod.
-    pub(crate) fn dns_of(&self, namespace: &str) -> DnsConfig {
+    /// `/etc/resolv.conf` for a client that has a namespace but is not a Pod.
+    pub(crate) fn default_dns_config(&self, namespace: &str) -> DnsConfig {
         let domain = &self.spec.dns.domain;
         DnsConfig {
             nameservers: vec![CLUSTER_DNS],
@@ -134,7 +134,7 @@ impl Cluster {
         }
     }
 
-    /// Why a Pod may not ask the cluster's DNS for a name.
+    /// The NetworkPolicy denial, if any, that blocks a Pod's queries to the cluster DNS.
     pub(crate) fn dns_denial(&self, host: &str, from: Option<IpAddr>) -> Option<Box<Denial>> {
         if host.parse::<IpAddr>().is_ok() {
             return None;

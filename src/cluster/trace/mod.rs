@@ -1,14 +1,14 @@
-//! A request traced hop by hop without being sent: the resolver, the rule of kube-proxy, the machines, the socket, and on from there where
-//! a balancer listens.
+//! Traces a request hop by hop without sending it: resolver, kube-proxy rule, links, socket, and onward through any ingress
+//! controller.
 //!
-//! It goes by the [way](super::way) of real requests; where a rule chooses by chance, the trace says whom the next request
-//! would get. Nothing of the cluster changes.
+//! A trace follows the [path](super::connection_path) of real requests. Where a rule chooses at random, it shows the endpoint
+//! that the next request would get. The cluster is not modified.
 //!
-//! Reading order: `report`, `request`, `way`, `arrival`.
+//! Reading order: `report`, `request`, `path`, `arrival`.
 
 mod arrival;
+mod path;
 mod report;
 mod request;
-mod way;
 
-pub use report::{Landmark, Source, Target, Trace, TraceHop};
+pub use report::{Source, Target, Trace, TraceHop, Waypoint};

@@ -1,28 +1,25 @@
-//! What a trace tells.
+//! The input and result types of a request trace.
 
 use std::sync::Arc;
 
-/// Who would ask.
+/// The sender of a traced request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
     /// A Pod, by namespace and name.
     Pod(Arc<str>, Arc<str>),
     /// A program on a machine.
     Node(Arc<str>),
-    /// Somebody outside the cluster.
+    /// An external client.
     Outside,
 }
 
-/// A URL, taken apart.
+/// A parsed URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Target<'a> {
-    /// The host.
     pub host: &'a str,
-    /// The port.
     pub port: u16,
-    /// The path.
     pub path: &'a str,
-    /// Whether it is asked over TLS.
+    /// Whether the scheme is `https`.
     pub is_secure: bool,
 }
 
@@ -36,16 +33,15 @@ impl<'a> Target<'a> {
             Some(_) => return None,
             None => (text, false),
         };
-        let (place, path) = rest.find('/').map_or((rest, "/"), |at| rest.split_at(at));
-        let (host, port) = match place.split_once(':') {
+        let (authority, path) = rest.find('/').map_or((rest, "/"), |at| rest.split_at(at));
+        let (host, port) = match authority.split_once(':') {
             Some((host, port)) => (host, port.parse().ok()?),
-            None => (place, if is_secure { 443 } else { 80 }),
+            None => (authority, if is_secure { 443 } else { 80 }),
         };
         (!host.is_empty() && port > 0).then_some(Self { host, port, path, is_secure })
     }
 }
 
-/// One station of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceHop {
     /// What handles it: `resolver`, `proxy`, `link`, `socket`.
@@ -56,50 +52,48 @@ pub struct TraceHop {
     pub what: String,
 }
 
-/// Something that a request touches, for a map: the sender, the name server, the end.
+/// A point on the request's map: the sender, a name server or the destination.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Landmark {
+pub struct Waypoint {
     /// The machine; empty outside the cluster.
     pub machine: Arc<str>,
-    /// The Pod, or whatever else there is.
+    /// The Pod, node or component.
     pub name: String,
-    /// Whether it was only asked for an address.
+    /// Whether it only took part in DNS resolution.
     pub is_name_server: bool,
 }
 
-/// All stations, and what comes of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Trace {
-    /// What it touches, the sender first.
-    pub landmarks: Vec<Landmark>,
-    /// The stations, in order.
+    /// The sender comes first.
+    pub waypoints: Vec<Waypoint>,
     pub hops: Vec<TraceHop>,
-    /// Whether something takes the request.
+    /// Whether the request reaches a listener.
     pub arrives: bool,
-    /// The end in one sentence.
+    /// The result in one sentence.
     pub end: String,
 }
 
 impl Trace {
-    pub(super) fn touch(&mut self, machine: &str, name: &str, is_name_server: bool) {
-        let landmark = Landmark { machine: machine.into(), name: name.to_owned(), is_name_server };
-        if !self.landmarks.contains(&landmark) {
-            self.landmarks.push(landmark);
+    pub(super) fn add_waypoint(&mut self, machine: &str, name: &str, is_name_server: bool) {
+        let waypoint = Waypoint { machine: machine.into(), name: name.to_owned(), is_name_server };
+        if !self.waypoints.contains(&waypoint) {
+            self.waypoints.push(waypoint);
         }
     }
 
-    pub(super) fn pass(&mut self, hop: &'static str, place: &str, what: String) {
+    pub(super) fn add_hop(&mut self, hop: &'static str, place: &str, what: String) {
         self.hops.push(TraceHop { hop, place: place.to_owned(), what });
     }
 
-    pub(super) fn die(&mut self, hop: &'static str, place: &str, what: String, symptom: &str) {
+    pub(super) fn fail_at(&mut self, hop: &'static str, place: &str, what: String, symptom: &str) {
         self.end = format!("lost at {hop} on {place}: {what} ({symptom})");
-        self.pass(hop, place, what);
+        self.add_hop(hop, place, what);
     }
 
-    /// What was on its way for the resolver's sake has ended: the request is never sent.
-    pub(super) fn fail(&mut self, otherwise: &str, symptom: &str) {
-        let why = if self.arrives || self.end.is_empty() { otherwise } else { &self.end };
+    /// Ends the trace after a failed DNS query: the request itself is never sent.
+    pub(super) fn fail_resolution(&mut self, default_reason: &str, symptom: &str) {
+        let why = if self.arrives || self.end.is_empty() { default_reason } else { &self.end };
         self.end = format!("{why}; {symptom}");
         self.arrives = false;
     }

@@ -1,33 +1,32 @@
-//! The request itself: who sends it, and which address its resolver finds.
+//! The start of a trace: finds the sender and resolves the host name.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use crate::way::Sender;
-use crate::world::Cluster;
-use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, HttpRequest, RecordType, address_of};
+use crate::connection_path::Sender;
+use crate::state::Cluster;
+use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, HttpRequest, RecordType, resolved_address};
 use podlab_machine::kernel::Sandbox;
-use podlab_network::{CLUSTER_DNS, Told};
+use podlab_network::{CLUSTER_DNS, QueryResult};
 
 use super::report::{Source, Target, Trace};
 
-/// Where the sender stands.
-pub(super) struct Stand<'a> {
+pub(super) struct TraceClient<'a> {
     pub(super) label: String,
     pub(super) sender: Sender,
     pub(super) sandbox: Option<&'a Sandbox>,
-    /// What is asked over the connection, as far as balancers look at it.
+    /// The HTTP request, for balancers to route on.
     pub(super) request: Option<HttpRequest>,
 }
 
-impl Stand<'_> {
+impl TraceClient<'_> {
     /// The machine; empty outside the cluster.
     pub(super) fn node(&self) -> &str {
         self.sender.node.as_deref().unwrap_or_default()
     }
 
-    /// Where it is, for the first column of what happens there.
-    pub(super) fn place(&self) -> &str {
+    /// The node name, or the label of an external client.
+    pub(super) fn location(&self) -> &str {
         self.sender.node.as_deref().unwrap_or(&self.label)
     }
 }
@@ -49,21 +48,21 @@ impl Cluster {
         let Target { host, port, path, is_secure } = *target;
         let headers = vec![("Host".to_owned(), host.to_owned())];
         let tls = is_secure.then(|| host.into());
-        let stand = self.stand(source)?;
-        let request = HttpRequest { headers, tls, from: stand.sender.ip, ..HttpRequest::get(port, path) };
-        let stand = Stand { request: Some(request), ..stand };
+        let client = self.trace_client(source)?;
+        let request = HttpRequest { headers, tls, from: client.sender.ip, ..HttpRequest::get(port, path) };
+        let client = TraceClient { request: Some(request), ..client };
         let mut trace = Trace::default();
-        trace.touch(stand.node(), &stand.label, false);
-        if let Some(ip) = self.trace_name(&stand, host, &mut trace) {
-            self.trace_way("TCP", &stand, SocketAddr::new(ip, port), &mut trace);
+        trace.add_waypoint(client.node(), &client.label, false);
+        if let Some(ip) = self.trace_resolution(&client, host, &mut trace) {
+            self.trace_path("TCP", &client, SocketAddr::new(ip, port), &mut trace);
         }
         Ok(trace)
     }
 
-    fn stand(&self, source: &Source) -> Result<Stand<'_>, String> {
+    fn trace_client(&self, source: &Source) -> Result<TraceClient<'_>, String> {
         match source {
-            Source::Node(name) => match self.worker(name) {
-                Some(worker) if worker.is_on => Ok(Stand {
+            Source::Node(name) => match self.node(name) {
+                Some(node) if node.is_on => Ok(TraceClient {
                     label: format!("node/{name}"),
                     sender: self.sender_on(name),
                     sandbox: None,
@@ -73,71 +72,71 @@ impl Cluster {
                 None => Err(format!("no node \"{name}\" with a kubelet; `kubectl get nodes` lists them")),
             },
             Source::Outside => {
-                Ok(Stand { label: "outside".into(), sender: Sender::outside(), sandbox: None, request: None })
+                Ok(TraceClient { label: "outside".into(), sender: Sender::external(), sandbox: None, request: None })
             }
             Source::Pod(namespace, name) => {
-                let (worker, sandbox) = self.running_sandbox(namespace, name).ok_or_else(|| {
+                let (node, sandbox) = self.running_sandbox(namespace, name).ok_or_else(|| {
                     format!("no running Pod \"{name}\" in namespace \"{namespace}\"; `kubectl get pods -A` lists them")
                 })?;
-                let sender = Sender { node: Some(Arc::clone(&worker.name)), ip: sandbox.config.ip, port: None };
-                Ok(Stand { label: format!("pod/{name}"), sender, sandbox: Some(sandbox), request: None })
+                let sender = Sender { node: Some(Arc::clone(&node.name)), ip: sandbox.config.ip, port: None };
+                Ok(TraceClient { label: format!("pod/{name}"), sender, sandbox: Some(sandbox), request: None })
             }
         }
     }
 
-    /// The resolver: every name it tries, until one has an address.
-    fn trace_name(&self, stand: &Stand<'_>, host: &str, trace: &mut Trace) -> Option<IpAddr> {
+    /// Traces every name of the search list until one resolves.
+    fn trace_resolution(&self, client: &TraceClient<'_>, host: &str, trace: &mut Trace) -> Option<IpAddr> {
         const SYMPTOM: &str = "curl: Could not resolve host";
         if let Ok(ip) = host.parse() {
             return Some(ip);
         }
-        let dns = stand.sandbox.map(|sandbox| &sandbox.config.dns);
+        let dns = client.sandbox.map(|sandbox| &sandbox.config.dns);
         let Some((dns, server)) = dns.and_then(|dns| Some((dns, *dns.nameservers.first()?))) else {
-            if let Some(ip) = self.known_outside(host) {
-                trace.pass("resolver", &stand.label, format!("{host} -> {ip} (a name server outside)"));
+            if let Some(ip) = self.resolve_external(host) {
+                trace.add_hop("resolver", &client.label, format!("{host} -> {ip} (a name server outside)"));
                 return Some(ip);
             }
-            let what = format!("{host}: this resolver does not ask the cluster's DNS at {CLUSTER_DNS}");
-            trace.die("resolver", &stand.label, what, SYMPTOM);
+            let message = format!("{host}: this resolver does not ask the cluster's DNS at {CLUSTER_DNS}");
+            trace.fail_at("resolver", &client.label, message, SYMPTOM);
             return None;
         };
         if self.has_built_in_dns(server)
-            && let Some(denial) = self.dns_denial(host, stand.sender.ip)
+            && let Some(denial) = self.dns_denial(host, client.sender.ip)
         {
-            let what = format!("the DNS is not asked: {denial}");
-            trace.die("policy", &stand.label, what, "timeout; curl: Could not resolve host");
+            let message = format!("the DNS is not asked: {denial}");
+            trace.fail_at("policy", &client.label, message, "timeout; curl: Could not resolve host");
             return None;
         }
-        for name in dns.names(host) {
-            let consulted = self.consult(&stand.sender, server, &name, RecordType::A);
-            let Told::Answer(outcome) = &consulted.told else {
-                trace.pass("resolver", &stand.label, format!("asks {server} for {name}"));
-                self.trace_way("UDP", stand, SocketAddr::new(server, 53), trace);
-                trace.fail(&format!("{server} does not answer the resolver"), SYMPTOM);
+        for name in dns.search_names(host) {
+            let lookup = self.dns_lookup(&client.sender, server, &name, RecordType::A);
+            let QueryResult::Response(outcome) = &lookup.result else {
+                trace.add_hop("resolver", &client.label, format!("asks {server} for {name}"));
+                self.trace_path("UDP", client, SocketAddr::new(server, 53), trace);
+                trace.fail_resolution(&format!("{server} does not answer the resolver"), SYMPTOM);
                 return None;
             };
             let text = match outcome {
-                DnsOutcome::Records(records) => described(records),
+                DnsOutcome::Records(records) => format_records(records),
                 DnsOutcome::NoSuchName(_) => "NXDOMAIN".to_owned(),
                 DnsOutcome::ServerFailure => "SERVFAIL".to_owned(),
             };
-            let told_by = self.teller(&consulted).map_or_else(String::new, |(node, pod)| {
-                trace.touch(&node, &pod, true);
+            let responder = self.responding_pod(&lookup).map_or_else(String::new, |(node, pod)| {
+                trace.add_waypoint(&node, &pod, true);
                 format!(" ({pod})")
             });
-            trace.pass("resolver", &stand.label, format!("{name} -> {text}{told_by}"));
+            trace.add_hop("resolver", &client.label, format!("{name} -> {text}{responder}"));
             if let DnsOutcome::Records(records) = outcome
-                && let Some(ip) = address_of(&name, records)
+                && let Some(ip) = resolved_address(&name, records)
             {
                 return Some(ip);
             }
         }
-        trace.die("resolver", &stand.label, format!("{host}: no name that was tried has an address"), SYMPTOM);
+        trace.fail_at("resolver", &client.label, format!("{host}: no name that was tried has an address"), SYMPTOM);
         None
     }
 }
 
-fn described(records: &[DnsRecord]) -> String {
+fn format_records(records: &[DnsRecord]) -> String {
     let texts: Vec<String> = records
         .iter()
         .filter_map(|record| match &record.data {

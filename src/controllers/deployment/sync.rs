@@ -83,7 +83,7 @@ impl Sync {
                 let rs = self.view.all().find(|rs| rs.metadata.uid() == uid)?;
                 before = replicas(rs);
                 let scaled = resized(&self.view.deployment, rs, *to)?;
-                if ctx.trace.is_on() {
+                if ctx.trace.is_recording() {
                     let why = format!("{} from {before} to {to}", rs.metadata.name());
                     ctx.record("scale", Object::from(Arc::clone(&self.view.deployment)).key().path(), why);
                 }

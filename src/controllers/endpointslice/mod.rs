@@ -87,7 +87,7 @@ impl Controller for EndpointSliceController {
         let (wanted, complete) = wanted(service, &pods, caches);
         self.incomplete.insert(key.clone(), !complete);
         let changes = slices::changes(service, &existing, wanted);
-        if changes != Changes::default() && ctx.trace.is_on() {
+        if changes != Changes::default() && ctx.trace.is_recording() {
             ctx.record("publish", key.path(), format!("{} Pods match the selector", pods.len()));
         }
         plan(changes, trigger, ctx)

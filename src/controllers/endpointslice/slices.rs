@@ -172,7 +172,7 @@ pub fn identity(endpoint: &Endpoint) -> String {
 
 fn new_slice(service: &Service, ports: &[EndpointPort]) -> EndpointSlice {
     let prefix = format!("{}-", service.metadata.name());
-    let fits = names::dns1123_subdomain(&names::without_trailing_dash(&prefix)).is_empty();
+    let fits = names::dns1123_subdomain(&names::mask_trailing_dash(&prefix)).is_empty();
     EndpointSlice {
         metadata: ObjectMeta {
             generate_name: Some(if fits { prefix } else { service.metadata.name().to_owned() }),

@@ -41,7 +41,8 @@ impl Graph {
     /// The key of an owner of an object in `namespace`; `None` if the kind is not served.
     #[must_use]
     pub fn owner_key(&self, owner: &OwnerReference, namespace: &str) -> Option<ObjectKey> {
-        let declared = || self.declared.values().copied().find(|kind| kind.info().is(&owner.api_version, &owner.kind));
+        let declared =
+            || self.declared.values().copied().find(|kind| kind.info().matches_gvk(&owner.api_version, &owner.kind));
         let kind = Kind::from_gvk(&owner.api_version, &owner.kind).or_else(declared)?;
         let namespace = if kind.is_namespaced() { namespace } else { "" };
         Some(ObjectKey::new(kind, namespace, owner.name.as_str()))

@@ -304,7 +304,7 @@ impl Sync {
     fn act(&self, item: &Object, ctx: &mut Ctx<'_>) -> Plan {
         let owners: Vec<OwnerState> = self.owners.values().copied().collect();
         let action = choose_action(item.meta(), &owners, self.has_dependents, self.in_cycle);
-        if action != Action::Keep && ctx.trace.is_on() {
+        if action != Action::Keep && ctx.trace.is_recording() {
             ctx.record("collect", item.key().path(), describe(&action));
         }
         match action {

@@ -166,7 +166,7 @@ impl Controller for HorizontalPodAutoscalerController {
 /// The answer of the metrics API, or its error.
 fn podmetrics(outcome: &Outcome) -> Result<Vec<PodMetrics>, String> {
     match outcome.as_ref().map(|response| &response.payload) {
-        Ok(Payload::List(list)) => Ok(list.items.iter().filter_map(PodMetrics::of).collect()),
+        Ok(Payload::List(list)) => Ok(list.items.iter().filter_map(PodMetrics::from_object).collect()),
         Ok(_) => Ok(Vec::new()),
         Err(status) => Err(status.to_string()),
     }

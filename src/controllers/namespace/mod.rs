@@ -80,7 +80,7 @@ impl Controller for NamespaceController {
         if !namespace.metadata.is_terminating() || is_finalized(namespace) {
             return Plan::none();
         }
-        if ctx.trace.is_on() {
+        if ctx.trace.is_recording() {
             ctx.record("empty", key.path(), "the namespace is being deleted");
         }
         let grace_of = |pod: &Arc<Pod>| if pod.is_terminal() { 0 } else { grace_seconds(pod) };

@@ -126,7 +126,7 @@ impl Controller for NodeLifecycleController {
         if state.overdue
             && let Some(with_unknown_conditions) = health::with_unknown_conditions(node, ctx.now)
         {
-            if ctx.trace.is_on() {
+            if ctx.trace.is_recording() {
                 let silence = ctx.now.since(state.health.probed_at);
                 ctx.record("give up", key.path(), format!("no sign of life for {silence}"));
             }
@@ -294,7 +294,7 @@ impl NodeLifecycleController {
             state.no_execute = NoExecuteTaint::Unchanged;
             return plan;
         };
-        if ctx.trace.is_on() {
+        if ctx.trace.is_recording() {
             let shown: Vec<_> = taints.iter().map(|taint| format!("{}:{}", taint.key, taint.effect)).collect();
             ctx.record("taint", node_key(&name.into()).path(), shown.join(", "));
         }

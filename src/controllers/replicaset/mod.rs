@@ -259,7 +259,7 @@ fn manage(
     if let Some(missing) = wanted.checked_sub(present).filter(|missing| *missing > 0) {
         let Some(template) = spec.and_then(|spec| spec.template.as_ref()) else { return plan };
         let count = missing.min(BURST);
-        if ctx.trace.is_on() {
+        if ctx.trace.is_recording() {
             ctx.record("replicate", key.path(), format!("{present} of {wanted} Pods: creating {count}"));
         }
         let template = PodTemplate::new(template, sync.flavor.kind(), &rs.metadata);
@@ -271,7 +271,7 @@ fn manage(
         return plan;
     }
     let related = related(&rs, caches);
-    if ctx.trace.is_on() {
+    if ctx.trace.is_recording() {
         let who = ranking::describe(active, &related, count, ctx.now);
         ctx.record("replicate", key.path(), format!("{present} Pods, {wanted} wanted: deleting {who}"));
     }

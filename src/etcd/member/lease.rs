@@ -1,10 +1,10 @@
-//! Leases as clients use them: grant, keep alive, revoke; and their end, which the leader sees to.
+//! Lease grant, keep-alive and revoke, and expiry on the leader.
 
 use super::Member;
 use super::message::Message;
 use super::request::Kind;
 use crate::command::Action;
-use crate::effect::{Answer, Effect, RequestId};
+use crate::effect::{AdminResponse, Effect, RequestId};
 use crate::error::EtcdError;
 use crate::member_id::MemberId;
 use crate::raft::Role;
@@ -21,36 +21,36 @@ impl<V: Value> Member<V> {
         out: &mut Vec<Effect<V>>,
     ) {
         // `minLeaseTTL`: three halves of the election timeout, in whole seconds.
-        let least =
+        let min_ttl =
             SimDuration::from_secs((self.raft.settings().election_timeout * 3 / 2).as_micros().div_ceil(1_000_000));
-        self.ask(now, request, Action::Grant(id, ttl.max(least)), out);
+        self.propose_for_client(now, request, Action::Grant(id, ttl.max(min_ttl)), out);
     }
 
     /// Ends a lease and deletes the keys tied to it.
     pub fn lease_revoke(&mut self, now: SimTime, request: RequestId, id: LeaseId, out: &mut Vec<Effect<V>>) {
-        self.ask(now, request, Action::Revoke(id), out);
+        self.propose_for_client(now, request, Action::Revoke(id), out);
     }
 
-    /// Gives a lease its whole time again. Only the leader can; other members pass it on.
+    /// Resets a lease to its full TTL. Followers forward the request to the leader.
     pub fn lease_keep_alive(&mut self, now: SimTime, request: RequestId, id: LeaseId, out: &mut Vec<Effect<V>>) {
-        if self.refuses(request, out) {
+        if self.reject_if_stopped(request, out) {
             return;
         }
         let number = self.requests.add(now, request, Kind::Renew(id));
-        self.pass_renewal_on(now, number, id, out);
+        self.forward_renewal(now, number, id, out);
     }
 
-    /// Asks the leader for the renewals that clients wait for; a new leader may not have heard of them.
-    pub(super) fn pass_renewals_on(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
+    /// Resends pending renewals, which a new leader may not have received.
+    pub(super) fn forward_pending_renewals(&mut self, now: SimTime, out: &mut Vec<Effect<V>>) {
         let waiting: Vec<_> = self.requests.iter().collect();
         for (number, kind) in waiting {
             if let Kind::Renew(id) = kind {
-                self.pass_renewal_on(now, number, id, out);
+                self.forward_renewal(now, number, id, out);
             }
         }
     }
 
-    fn pass_renewal_on(&mut self, now: SimTime, number: u64, lease: LeaseId, out: &mut Vec<Effect<V>>) {
+    fn forward_renewal(&mut self, now: SimTime, number: u64, lease: LeaseId, out: &mut Vec<Effect<V>>) {
         match self.raft.leader() {
             Some(leader) if leader == self.id() => {
                 let result = self.renew(now, lease);
@@ -71,8 +71,8 @@ impl<V: Value> Member<V> {
     pub(super) fn on_renewed(&mut self, number: u64, result: Result<SimDuration, EtcdError>, out: &mut Vec<Effect<V>>) {
         let Some(pending) = self.requests.take(number) else { return };
         if let Kind::Renew(id) = pending.kind {
-            let result = result.map(|ttl| Answer::Lease(id, ttl));
-            out.push(Effect::Answered { request: pending.request, result });
+            let result = result.map(|ttl| AdminResponse::Lease(id, ttl));
+            out.push(Effect::AdminDone { request: pending.request, result });
         }
     }
 
@@ -82,15 +82,15 @@ impl<V: Value> Member<V> {
         Ok(ttl)
     }
 
-    /// Revokes the leases that have ended, through the log.
-    pub(super) fn revoke_ended(&mut self, now: SimTime) {
-        while let Some(id) = self.lessor.take_ended(now) {
-            self.propose_action(now, Action::Revoke(id));
+    /// Proposes the revocation of each expired lease.
+    pub(super) fn revoke_expired(&mut self, now: SimTime) {
+        while let Some(id) = self.lessor.next_expired(now) {
+            self.propose_internal(now, Action::Revoke(id));
         }
     }
 
-    /// Starts to watch over all leases, or stops to, as the leadership comes and goes.
-    pub(super) fn watch_over_leases(&mut self, now: SimTime) {
+    /// On the leader, restarts every lease at its full TTL; elsewhere, clears the timers.
+    pub(super) fn reset_lease_timers(&mut self, now: SimTime) {
         self.lessor.clear();
         if self.raft.role() == Role::Leader {
             for (id, lease) in self.raft.machine().leases() {

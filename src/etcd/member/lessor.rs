@@ -1,4 +1,4 @@
-//! When leases end. Only the leader knows; a new leader gives every lease its whole time again.
+//! Lease expiry times. Only the leader tracks them; a new leader resets every lease to its full TTL.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,26 +7,25 @@ use podlab_engine::{SimDuration, SimTime};
 
 /// How long the leader waits for a revocation to be committed before it tries again.
 /// Source: `server/lease/lessor.go`, `expiredLeaseRetryInterval`.
-const RETRY: SimDuration = SimDuration::from_secs(3);
+const REVOKE_RETRY: SimDuration = SimDuration::from_secs(3);
 
-/// The ends of all leases, on the leader; empty elsewhere.
+/// Empty on followers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lessor {
-    ends: BTreeMap<LeaseId, SimTime>,
-    order: BTreeSet<(SimTime, LeaseId)>,
+    expiries: BTreeMap<LeaseId, SimTime>,
+    by_expiry: BTreeSet<(SimTime, LeaseId)>,
 }
 
 impl Lessor {
-    /// The lease ends at `end`, and no longer when it did.
-    pub(super) fn set(&mut self, id: LeaseId, end: SimTime) {
+    pub(super) fn set(&mut self, id: LeaseId, expiry: SimTime) {
         self.remove(id);
-        self.ends.insert(id, end);
-        self.order.insert((end, id));
+        self.expiries.insert(id, expiry);
+        self.by_expiry.insert((expiry, id));
     }
 
     pub(super) fn remove(&mut self, id: LeaseId) {
-        if let Some(end) = self.ends.remove(&id) {
-            self.order.remove(&(end, id));
+        if let Some(expiry) = self.expiries.remove(&id) {
+            self.by_expiry.remove(&(expiry, id));
         }
     }
 
@@ -35,13 +34,13 @@ impl Lessor {
     }
 
     pub(super) fn next_due(&self) -> Option<SimTime> {
-        self.order.first().map(|(end, _)| *end)
+        self.by_expiry.first().map(|(expiry, _)| *expiry)
     }
 
-    /// The next lease that has ended by `now`; it is named again after a while if it still exists.
-    pub(super) fn take_ended(&mut self, now: SimTime) -> Option<LeaseId> {
-        let (_, id) = *self.order.first().filter(|(end, _)| *end <= now)?;
-        self.set(id, now + RETRY);
+    /// The next lease that has expired by `now`. It is returned again after `REVOKE_RETRY` unless it is removed.
+    pub(super) fn next_expired(&mut self, now: SimTime) -> Option<LeaseId> {
+        let (_, id) = *self.by_expiry.first().filter(|(expiry, _)| *expiry <= now)?;
+        self.set(id, now + REVOKE_RETRY);
         Some(id)
     }
 }

@@ -6,26 +6,26 @@ use super::request::Kind;
 use crate::effect::{Effect, RequestId};
 use crate::error::EtcdError;
 use crate::member_id::MemberId;
-use crate::raft::{Change, Configuration, Proposed, Role};
+use crate::raft::{Change, Configuration, Proposal, Role};
 use crate::store::Value;
 use podlab_engine::SimTime;
 
 impl<V: Value> Member<V> {
-    /// Changes who belongs to the group; answered with [`crate::Answer::Members`] when it took effect here. While
-    /// an earlier change is under way it is dropped, and times out.
+    /// Completes with [`crate::AdminResponse::Members`] once the change is applied on this member. While an earlier change is
+    /// pending, the request is dropped and times out.
     pub fn change_membership(&mut self, now: SimTime, request: RequestId, change: Change, out: &mut Vec<Effect<V>>) {
         if let Err(error) = self.check_change(change) {
-            return out.push(Effect::Answered { request, result: Err(error) });
+            return out.push(Effect::AdminDone { request, result: Err(error) });
         }
         let number = self.requests.add(now, request, Kind::Maintenance);
-        self.raft.propose(now, number, Proposed::Change(change), &mut self.outputs);
-        self.settle(now, out);
+        self.raft.propose(now, number, Proposal::Change(change), &mut self.outputs);
+        self.process_outputs(now, out);
     }
 
-    /// Hands the leadership to another member, as a leader does when it is stopped in an orderly way.
+    /// Transfers leadership, as a leader does on graceful shutdown.
     ///
     /// # Errors
-    /// [`EtcdError::NotLeader`] here, [`EtcdError::MemberNotFound`] there.
+    /// [`EtcdError::NotLeader`] on a follower, [`EtcdError::MemberNotFound`] if `to` is not a voter.
     pub fn move_leader(&mut self, now: SimTime, to: MemberId, out: &mut Vec<Effect<V>>) -> Result<(), EtcdError> {
         if self.raft.role() != Role::Leader {
             return Err(EtcdError::NotLeader);
@@ -34,7 +34,7 @@ impl<V: Value> Member<V> {
             return Err(EtcdError::MemberNotFound);
         }
         self.raft.transfer_leadership(now, to, &mut self.outputs);
-        self.settle(now, out);
+        self.process_outputs(now, out);
         Ok(())
     }
 
@@ -45,14 +45,14 @@ impl<V: Value> Member<V> {
             Change::AddLearner(_) if !configuration.learners.is_empty() => Err(EtcdError::TooManyLearners),
             Change::Promote(id) if configuration.is_voter(id) => Err(EtcdError::MemberNotLearner),
             Change::Promote(id) | Change::Remove(id) if !configuration.contains(id) => Err(EtcdError::MemberNotFound),
-            Change::Promote(id) if !self.is_ready(id) => Err(EtcdError::LearnerNotReady),
+            Change::Promote(id) if !self.is_learner_ready(id) => Err(EtcdError::LearnerNotReady),
             Change::AddVoter(_) | Change::Remove(_) => self.check_quorum_after(configuration, change),
             _ => Ok(()),
         }
     }
 
     /// Whether the learner `id` has 90 % of the leader's log; only the leader can tell.
-    fn is_ready(&self, id: MemberId) -> bool {
+    fn is_learner_ready(&self, id: MemberId) -> bool {
         let last_index = self.raft.status().last_index;
         self.raft.progress(id).is_none_or(|progress| progress.matched * 10 >= last_index * 9)
     }
@@ -63,7 +63,7 @@ impl<V: Value> Member<V> {
             return Ok(());
         }
         let started = |id| id == self.id() || self.raft.progress(id).is_some_and(|progress| progress.matched > 0);
-        let next = configuration.after(change);
+        let next = configuration.with_change(change);
         let from_one_to_two = matches!(change, Change::AddVoter(_)) && configuration.voters.len() == 1;
         if !from_one_to_two && !next.voters.is_empty() && !next.has_quorum(started) {
             return Err(EtcdError::NotEnoughStarted);

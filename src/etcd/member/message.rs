@@ -1,27 +1,23 @@
-//! What one member sends to another.
+//! Peer messages: Raft messages and forwarded lease renewals.
 
 use crate::error::EtcdError;
 use crate::raft::{Body, node::MessageOf};
 use crate::store::{LeaseId, Store, Value};
 use podlab_engine::SimDuration;
 
-/// A message between members.
 #[derive(Clone, Debug)]
 pub enum Message<V: Value> {
-    /// Of the Raft group.
     Raft(MessageOf<Store<V>>),
-    /// A member passes the renewal of a lease on to the leader, who alone knows when it ends.
+    /// A lease renewal forwarded to the leader.
     Renew {
         /// The number of the request at the sender.
         number: u64,
-        /// Which lease.
         lease: LeaseId,
     },
-    /// The leader's answer to it: how long the lease lives from now on.
+    /// The leader's reply, with the lease's TTL.
     Renewed {
         /// The number of the request at the receiver.
         number: u64,
-        /// The answer.
         result: Result<SimDuration, EtcdError>,
     },
 }

@@ -1,4 +1,4 @@
-//! Requests that clients wait for, and what they are told when the wait was in vain.
+//! Pending client requests, their timeouts and read retries.
 
 use std::collections::BTreeMap;
 
@@ -7,9 +7,9 @@ use crate::error::EtcdError;
 use crate::store::{LeaseId, Value};
 use podlab_engine::{SimDuration, SimTime};
 
-/// How long a request may take beside two election timeouts. Source: `server/config/config.go`, `ReqTimeout`.
+/// The part of the request timeout that is added to two election timeouts. Source: `server/config/config.go`, `ReqTimeout`.
 const DISK_AND_NETWORK: SimDuration = SimDuration::from_secs(5);
-/// How often an unanswered read is asked for again. Source: `server/etcdserver/v3_server.go`, `readIndexRetryTime`.
+/// Retry interval of ReadIndex requests. Source: `server/etcdserver/v3_server.go`, `readIndexRetryTime`.
 pub(super) const READ_RETRY: SimDuration = SimDuration::from_millis(500);
 
 /// The request timeout: 7 s with etcd's election timeout of 1 s.
@@ -18,7 +18,6 @@ pub fn request_timeout(election_timeout: SimDuration) -> SimDuration {
     DISK_AND_NETWORK + election_timeout * 2
 }
 
-/// A request that a client waits for.
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) request: RequestId,
@@ -26,7 +25,6 @@ pub(super) struct Pending {
     pub(super) kind: Kind,
 }
 
-/// What is waited for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Txn,
@@ -35,7 +33,7 @@ pub(super) enum Kind {
     Maintenance,
 }
 
-/// The requests of one member by their numbers, which grow with time and never come twice, also not after a crash.
+/// Pending requests by sequence number. Numbers increase and are never reused, even after a crash.
 #[derive(Clone, Debug)]
 pub(super) struct Requests {
     pending: BTreeMap<u64, Pending>,
@@ -49,15 +47,14 @@ impl Requests {
         Self { pending: BTreeMap::new(), next: 0, reads: 0, read_retry_due: SimTime::MAX }
     }
 
-    /// A number for something that nobody waits for.
-    pub(super) fn number(&mut self) -> u64 {
+    pub(super) fn next_number(&mut self) -> u64 {
         self.next += 1;
         self.next
     }
 
-    /// Remembers a request and gives it a number.
+    /// Returns the request's sequence number.
     pub(super) fn add(&mut self, now: SimTime, request: RequestId, kind: Kind) -> u64 {
-        let number = self.number();
+        let number = self.next_number();
         if kind == Kind::Read {
             if self.reads == 0 {
                 self.read_retry_due = now + READ_RETRY;
@@ -68,7 +65,7 @@ impl Requests {
         number
     }
 
-    /// Takes a request out, because it is answered; nothing when it was answered before.
+    /// `None` if the request has already completed.
     pub(super) fn take(&mut self, number: u64) -> Option<Pending> {
         let pending = self.pending.remove(&number)?;
         self.reads -= usize::from(pending.kind == Kind::Read);
@@ -85,13 +82,13 @@ impl Requests {
         Some((number, self.take(number)?))
     }
 
-    /// The numbers and kinds of those that wait, oldest first.
+    /// Oldest first.
     pub(super) fn iter(&self) -> impl Iterator<Item = (u64, Kind)> {
         self.pending.iter().map(|(number, pending)| (*number, pending.kind))
     }
 
-    /// Whether reads are to be asked for again now.
-    pub(super) fn retries_reads(&mut self, now: SimTime) -> bool {
+    /// Whether pending reads are due for a retry; if so, restarts the retry timer.
+    pub(super) fn poll_read_retry(&mut self, now: SimTime) -> bool {
         let due = self.reads > 0 && self.read_retry_due <= now;
         if due {
             self.read_retry_due = now + READ_RETRY;
@@ -99,13 +96,12 @@ impl Requests {
         due
     }
 
-    /// When something is due here.
+    /// The next timeout or read retry.
     pub(super) fn next_due(&self, timeout: SimDuration) -> Option<SimTime> {
         let expiry = self.pending.first_key_value().map(|(_, pending)| pending.started + timeout)?;
         Some(if self.reads > 0 { expiry.min(self.read_retry_due) } else { expiry })
     }
 
-    /// Forgets all requests, as a crash does.
     pub(super) fn clear(&mut self) {
         self.pending.clear();
         self.reads = 0;
@@ -113,13 +109,12 @@ impl Requests {
 }
 
 impl Pending {
-    /// What the client is told when its request failed.
-    pub(super) fn failed<V: Value>(&self, error: EtcdError) -> Effect<V> {
+    pub(super) fn error_effect<V: Value>(&self, error: EtcdError) -> Effect<V> {
         let request = self.request;
         match self.kind {
-            Kind::Txn => Effect::Done { request, result: Err(error) },
+            Kind::Txn => Effect::TxnDone { request, result: Err(error) },
             Kind::Read => Effect::ReadReady { request, result: Err(error) },
-            Kind::Renew(_) | Kind::Maintenance => Effect::Answered { request, result: Err(error) },
+            Kind::Renew(_) | Kind::Maintenance => Effect::AdminDone { request, result: Err(error) },
         }
     }
 }

@@ -7,13 +7,11 @@ use crate::store::{Alarm, Revision, Value};
 /// What `etcdctl endpoint status` prints of a member, and more.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status {
-    /// Its part in the Raft group: id, role, term, leader, indexes, votes, followers.
     pub raft: raft::Status,
-    /// The revision of its store.
     pub revision: Revision,
     /// The oldest revision that can still be read.
     pub compacted: Revision,
-    /// How many keys it has.
+    /// Number of keys.
     pub keys: usize,
     /// Size of the database file in bytes: `DB SIZE`.
     pub db_size: u64,
@@ -21,11 +19,11 @@ pub struct Status {
     pub db_in_use: u64,
     /// The size that must not be reached, in bytes: `QUOTA`.
     pub quota: u64,
-    /// The alarms that are on, of all members: `ERRORS`.
+    /// The active alarms of all members: `ERRORS`.
     pub alarms: Vec<Alarm>,
 }
 
-/// What `/health` answers.
+/// The result of `/health`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Health {
     /// `{"health":"true","reason":""}`; the API server still has to try a read (`RANGE ERROR:…`).
@@ -37,7 +35,7 @@ pub enum Health {
 }
 
 impl Health {
-    /// The body of the answer, as `server/etcdserver/api/etcdhttp/health.go` writes it.
+    /// The response body, as `server/etcdserver/api/etcdhttp/health.go` writes it.
     #[must_use]
     pub fn body(self) -> &'static str {
         match self {
@@ -49,7 +47,6 @@ impl Health {
 }
 
 impl<V: Value> Member<V> {
-    /// What this member is and holds.
     #[must_use]
     pub fn status(&self) -> Status {
         let store = self.store();
@@ -65,7 +62,6 @@ impl<V: Value> Member<V> {
         }
     }
 
-    /// Whether this member can serve.
     #[must_use]
     pub fn health(&self) -> Health {
         if self.store().is_read_only() {

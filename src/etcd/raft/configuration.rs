@@ -1,4 +1,4 @@
-//! Who belongs to the group, and how many are enough.
+//! The Raft configuration (voters and learners) and quorum calculation.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,6 @@ use crate::member_id::MemberId;
 /// The members of a group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Configuration {
-    /// Members that vote.
     pub voters: BTreeSet<MemberId>,
     /// Members that receive the log but do not vote yet.
     pub learners: BTreeSet<MemberId>,
@@ -17,41 +16,35 @@ pub struct Configuration {
 /// One step from one configuration to the next. Any two configurations that are one step apart have overlapping quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// A new member that votes at once.
     AddVoter(MemberId),
-    /// A new member that does not vote yet.
     AddLearner(MemberId),
-    /// A learner receives its vote.
+    /// Makes a learner a voter.
     Promote(MemberId),
-    /// A member leaves for good.
     Remove(MemberId),
 }
 
 impl Configuration {
-    /// A group of `voters`.
     #[must_use]
-    pub fn of(voters: impl IntoIterator<Item = MemberId>) -> Self {
+    pub fn from_voters(voters: impl IntoIterator<Item = MemberId>) -> Self {
         Self { voters: voters.into_iter().collect(), learners: BTreeSet::new() }
     }
 
-    /// How many voters are enough: more than half.
+    /// The size of a majority of the voters.
     #[must_use]
     pub fn quorum(&self) -> usize {
         self.voters.len() / 2 + 1
     }
 
-    /// Whether enough voters satisfy `is_counted`.
+    /// Whether a majority of the voters satisfies `is_counted`.
     pub fn has_quorum(&self, is_counted: impl Fn(MemberId) -> bool) -> bool {
         self.voters.iter().filter(|id| is_counted(**id)).count() >= self.quorum()
     }
 
-    /// Whether `id` votes.
     #[must_use]
     pub fn is_voter(&self, id: MemberId) -> bool {
         self.voters.contains(&id)
     }
 
-    /// Whether `id` belongs to the group.
     #[must_use]
     pub fn contains(&self, id: MemberId) -> bool {
         self.voters.contains(&id) || self.learners.contains(&id)
@@ -62,9 +55,8 @@ impl Configuration {
         self.voters.iter().chain(&self.learners).copied()
     }
 
-    /// The configuration after `change`.
     #[must_use]
-    pub fn after(&self, change: Change) -> Self {
+    pub fn with_change(&self, change: Change) -> Self {
         let mut next = self.clone();
         match change {
             Change::AddVoter(id) | Change::Promote(id) => {
@@ -84,8 +76,8 @@ impl Configuration {
         next
     }
 
-    /// The greatest number that a quorum has reached, when `reached` tells how far each voter got.
-    pub(super) fn agreed(&self, reached: impl Fn(MemberId) -> Index) -> Index {
+    /// The highest index that a quorum has reached, given each voter's index.
+    pub(super) fn quorum_index(&self, reached: impl Fn(MemberId) -> Index) -> Index {
         let mut numbers: Vec<Index> = self.voters.iter().map(|id| reached(*id)).collect();
         numbers.sort_unstable_by(|a, b| b.cmp(a));
         numbers.get(self.quorum() - 1).copied().unwrap_or(0)

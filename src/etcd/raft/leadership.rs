@@ -1,31 +1,31 @@
-//! What a member holds only while it leads.
+//! The volatile state of a Raft leader.
 
 use std::collections::BTreeMap;
 
+use super::dedup::SeenProposals;
 use super::entry::Index;
 use super::progress::Progress;
-use super::seen::Seen;
 use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
-/// The state of a leader; a new one for each term.
+/// Created anew for each term.
 #[derive(Clone, Debug)]
-pub(super) struct Leadership {
-    /// The other members.
+pub(super) struct LeaderState {
+    /// Replication progress of the other members.
     pub(super) progress: BTreeMap<MemberId, Progress>,
     pub(super) heartbeat_due: SimTime,
     pub(super) quorum_check_due: SimTime,
-    /// The last change of membership that may not have been applied: no other may be proposed before it is.
+    /// No membership change is accepted until this index is applied.
     pub(super) configuration_pending: Index,
-    /// The member that is to lead next.
-    pub(super) successor: Option<MemberId>,
-    /// Proposals that came from other members.
-    pub(super) seen: BTreeMap<MemberId, Seen>,
-    /// The number of the last round of reads.
-    pub(super) round: u64,
+    /// The target of a leadership transfer.
+    pub(super) transferee: Option<MemberId>,
+    /// Deduplicates forwarded proposals.
+    pub(super) seen: BTreeMap<MemberId, SeenProposals>,
+    /// The latest ReadIndex round.
+    pub(super) read_round: u64,
 }
 
-impl Leadership {
+impl LeaderState {
     pub(super) fn new(
         others: impl Iterator<Item = MemberId>,
         last_index: Index,
@@ -36,9 +36,9 @@ impl Leadership {
             heartbeat_due,
             quorum_check_due,
             configuration_pending: last_index,
-            successor: None,
+            transferee: None,
             seen: BTreeMap::new(),
-            round: 0,
+            read_round: 0,
         }
     }
 }

@@ -1,11 +1,10 @@
-//! The log: entries behind a point up to which a snapshot stands for them.
+//! The Raft log, from the last compaction on.
 
 use std::sync::Arc;
 
 use super::entry::{Entry, Index, Payload, Term};
 use crate::shared_list::SharedList;
 
-/// The entries that a member still holds.
 #[derive(Clone, Debug)]
 pub(super) struct Log<C> {
     entries: SharedList<Arc<Entry<C>>>,
@@ -15,7 +14,7 @@ pub(super) struct Log<C> {
 
 impl<C> Log<C> {
     /// A log whose first entry will follow the entry at `index`, which had `term`.
-    pub(super) fn after(index: Index, term: Term) -> Self {
+    pub(super) fn starting_after(index: Index, term: Term) -> Self {
         Self { entries: SharedList::starting_at(index + 1), term_before: term }
     }
 
@@ -50,7 +49,7 @@ impl<C> Log<C> {
     }
 
     /// The greatest index, not above `index`, whose term is not above `term`: where two logs may agree again.
-    pub(super) fn last_not_above(&self, index: Index, term: Term) -> (Index, Term) {
+    pub(super) fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut index = index.min(self.last_index());
         while let Some(found) = self.term_at(index) {
             if found <= term || index == 0 {
@@ -76,7 +75,7 @@ impl<C> Log<C> {
         self.entries.truncate(index);
     }
 
-    /// Forgets the entries up to and including `index`.
+    /// Discards the entries up to and including `index`.
     pub(super) fn compact(&mut self, index: Index) {
         if let Some(term) = self.term_at(index) {
             self.term_before = term;
@@ -84,8 +83,7 @@ impl<C> Log<C> {
         }
     }
 
-    /// The entries from `index` on, shared.
-    pub(super) fn since(&self, index: Index) -> Vec<Arc<Entry<C>>> {
+    pub(super) fn entries_from(&self, index: Index) -> Vec<Arc<Entry<C>>> {
         self.entries.iter_from(index).cloned().collect()
     }
 

@@ -1,30 +1,28 @@
-//! Changes of who belongs to the group, one member at a time, and the orderly change of the leader.
+//! Single-member configuration changes and leadership transfer.
 
 use super::configuration::{Change, Configuration};
 use super::entry::{Payload, ProposalId};
-use super::machine::Machine;
 use super::message::Body;
 use super::node::{Output, Raft, Role};
 use super::progress::Progress;
+use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
-impl<M: Machine> Raft<M> {
-    /// Writes a change into the log, unless an earlier one may not have been applied: then nothing comes of it, as in
-    /// etcd, and the one who asked may ask again.
+impl<M: StateMachine> Raft<M> {
+    /// Appends a membership change. As in etcd, it is silently dropped while an earlier one may be unapplied.
     pub(super) fn append_change(&mut self, origin: MemberId, number: u64, change: Change) {
         let Some(leadership) = &mut self.leadership else { return };
         if leadership.configuration_pending > self.applied {
             return;
         }
-        let configuration = self.configuration.after(change);
+        let configuration = self.configuration.with_change(change);
         let proposal = Some(ProposalId { origin, number });
         leadership.configuration_pending =
             self.log.append(self.term, Payload::Configuration { configuration, proposal });
     }
 
-    /// A change was committed: from here on quorums are counted by it.
-    pub(super) fn configure(&mut self, now: SimTime, configuration: Configuration, out: &mut Vec<Output<M>>) {
+    pub(super) fn apply_configuration(&mut self, now: SimTime, configuration: Configuration, out: &mut Vec<Output<M>>) {
         let was_member = self.configuration.contains(self.id);
         self.configuration = configuration;
         if let Some(leadership) = &mut self.leadership {
@@ -35,7 +33,7 @@ impl<M: Machine> Raft<M> {
                 leadership.quorum_check_due = now + self.settings.election_timeout;
             }
             for id in self.configuration.members().filter(|id| *id != self.id) {
-                // A member that has just come counts as alive, until the quorum is counted the next time.
+                // A new member counts as active until the next quorum check.
                 leadership.progress.entry(id).or_insert_with(|| Progress { active: true, ..Progress::probing(next) });
             }
         }
@@ -47,35 +45,35 @@ impl<M: Machine> Raft<M> {
         }
     }
 
-    /// Hands the leadership to `to`, as etcd does when a leader is stopped in an orderly way. New proposals wait.
+    /// Transfers leadership to `to`, as etcd does on graceful shutdown. New proposals are queued meanwhile.
     pub fn transfer_leadership(&mut self, now: SimTime, to: MemberId, out: &mut Vec<Output<M>>) {
         if let Some(leadership) = &mut self.leadership
             && self.configuration.is_voter(to)
             && to != self.id
         {
-            leadership.successor = Some(to);
-            self.hand_over(to);
+            leadership.transferee = Some(to);
+            self.maybe_send_timeout_now(to);
         }
-        self.pump(now, out);
+        self.process_ready(now, out);
     }
 
     /// Makes a stopped survivor the only member (`--force-new-cluster`): what was not committed is lost, and the other
     /// members must never come back.
-    pub fn force_new_group(&mut self) {
+    pub fn force_new_cluster(&mut self) {
         self.crash();
         self.log.truncate(self.commit + 1);
-        let configuration = Configuration::of([self.id]);
+        let configuration = Configuration::from_voters([self.id]);
         let payload = Payload::Configuration { configuration: configuration.clone(), proposal: None };
         self.commit = self.log.append(self.term, payload);
-        self.disk.replaced(self.commit, self.hard_state());
+        self.disk.reset_to(self.commit, self.hard_state());
     }
 
-    /// Asks the successor to campaign, once it has the whole log.
-    pub(super) fn hand_over(&mut self, id: MemberId) {
+    /// Tells the transferee to campaign once its log has caught up.
+    pub(super) fn maybe_send_timeout_now(&mut self, id: MemberId) {
         let last_index = self.log.last_index();
         let Some(leadership) = &self.leadership else { return };
         let caught_up = leadership.progress.get(&id).is_some_and(|progress| progress.matched == last_index);
-        if leadership.successor == Some(id) && caught_up {
+        if leadership.transferee == Some(id) && caught_up {
             self.send(id, Body::TimeoutNow);
         }
     }

@@ -1,108 +1,92 @@
-//! What members say to each other.
+//! Raft messages.
 
 use std::sync::Arc;
 
 use super::configuration::Configuration;
-use super::entry::{Entry, Index, Proposed, Term};
+use super::entry::{Entry, Index, Proposal, Term};
 
-/// A message, with the term of its sender when it was written.
 #[derive(Clone, Debug)]
 pub struct Message<C, S> {
     /// The term of the sender; for a pre-vote the term that it would campaign in.
     pub term: Term,
-    /// What it says.
     pub body: Body<C, S>,
 }
 
-/// What a message says.
 #[derive(Clone, Debug)]
 pub enum Body<C, S> {
     /// A candidate asks for a vote.
     Vote {
-        /// Whether it is serious.
-        poll: Poll,
-        /// The end of the candidate's log.
+        vote_kind: VoteKind,
+        /// The last index of the candidate's log.
         last_index: Index,
         /// The term of that entry.
         last_term: Term,
-        /// Why it campaigns.
-        occasion: Occasion,
+        reason: CampaignReason,
     },
-    /// The answer to it.
     VoteReply {
-        /// To which kind of vote.
-        poll: Poll,
-        /// Whether the vote was given.
+        vote_kind: VoteKind,
         granted: bool,
     },
-    /// The leader sends entries, or only how far it has committed.
+    /// AppendEntries. Without entries it only carries the commit index.
     Append {
-        /// The place of the entry before the first one sent.
+        /// The index of the entry before the first one sent.
         previous_index: Index,
         /// The term of that entry.
         previous_term: Term,
-        /// What follows; may be empty.
         entries: Vec<Arc<Entry<C>>>,
-        /// Up to where the leader has committed.
+        /// The leader's commit index.
         commit: Index,
     },
-    /// Up to where the follower's log, on its disk, is that of the leader.
+    /// The follower has persisted the leader's log up to this index.
     Appended(Index),
     /// The follower does not have the entry before the first one sent.
     Rejected {
-        /// Where it was said to be.
+        /// The `previous_index` of the rejected `Append`.
         previous_index: Index,
         /// Where the logs may agree.
         hint_index: Index,
         /// The term of the follower's entry there.
         hint_term: Term,
     },
-    /// The sender's leader is of an older term.
-    Outdated,
-    /// The leader is alive.
+    /// Reply to a leader of an older term, which makes it step down.
+    StaleTerm,
     Heartbeat {
-        /// Up to where this follower can commit.
+        /// The commit index, capped at this follower's match index.
         commit: Index,
-        /// The number of the last round of reads that the leader wants confirmed.
+        /// The latest ReadIndex round, for the follower to confirm.
         round: u64,
     },
-    /// The follower still follows.
     HeartbeatReply {
         /// The round that was confirmed.
         round: u64,
     },
-    /// The follower lags behind too far: the whole state.
+    /// For a follower that needs entries that were compacted.
     Snapshot(Arc<Snapshot<S>>),
-    /// A member passes proposals on to the leader.
-    Propose(Vec<(u64, Proposed<C>)>),
-    /// A member asks how far it must have applied before it may read.
+    /// Proposals forwarded to the leader, with their sequence numbers.
+    Propose(Vec<(u64, Proposal<C>)>),
+    /// Requests the read index for the reads with these sequence numbers.
     ReadIndex(Vec<u64>),
-    /// The answer to it.
     ReadIndexReply {
-        /// Which reads.
         numbers: Vec<u64>,
-        /// How far.
+        /// The index to apply before serving the reads.
         index: Index,
     },
-    /// The leader asks its successor to campaign at once.
+    /// Tells the target of a leadership transfer to campaign at once.
     TimeoutNow,
 }
 
-/// Whether a vote counts. A pre-vote finds out whether an election could be won, and disturbs nobody when not.
+/// A pre-vote tests whether an election could be won, without increasing any term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Poll {
-    /// Only asking.
+pub enum VoteKind {
     PreVote,
-    /// The vote of a term.
     Vote,
 }
 
-/// Why a candidate campaigns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Occasion {
-    /// It has not heard from a leader for too long. Members that have heard from one ignore it.
+pub enum CampaignReason {
+    /// The election timeout elapsed. Members that have a live leader ignore the request.
     Timeout,
-    /// The leader asked it to.
+    /// Leadership transfer.
     Transfer,
 }
 
@@ -115,7 +99,6 @@ pub struct Snapshot<S> {
     pub term: Term,
     /// The members after that entry.
     pub configuration: Configuration,
-    /// The state.
     pub state: S,
 }
 
@@ -124,12 +107,12 @@ impl<C, S> Message<C, S> {
     #[must_use]
     pub fn kind(&self) -> &'static str {
         match &self.body {
-            Body::Vote { poll: Poll::PreVote, .. } => "MsgPreVote",
-            Body::Vote { poll: Poll::Vote, .. } => "MsgVote",
-            Body::VoteReply { poll: Poll::PreVote, .. } => "MsgPreVoteResp",
-            Body::VoteReply { poll: Poll::Vote, .. } => "MsgVoteResp",
+            Body::Vote { vote_kind: VoteKind::PreVote, .. } => "MsgPreVote",
+            Body::Vote { vote_kind: VoteKind::Vote, .. } => "MsgVote",
+            Body::VoteReply { vote_kind: VoteKind::PreVote, .. } => "MsgPreVoteResp",
+            Body::VoteReply { vote_kind: VoteKind::Vote, .. } => "MsgVoteResp",
             Body::Append { .. } => "MsgApp",
-            Body::Appended(_) | Body::Rejected { .. } | Body::Outdated => "MsgAppResp",
+            Body::Appended(_) | Body::Rejected { .. } | Body::StaleTerm => "MsgAppResp",
             Body::Heartbeat { .. } => "MsgHeartbeat",
             Body::HeartbeatReply { .. } => "MsgHeartbeatResp",
             Body::Snapshot(_) => "MsgSnap",

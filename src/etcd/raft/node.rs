@@ -1,58 +1,52 @@
-//! One member of a Raft group, as a value: it is told what happens and when, and says what to do.
+//! A Raft node without I/O: it takes inputs with the current time and produces [`Output`]s.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use super::configuration::Configuration;
 use super::disk::{Disk, HardState};
-use super::entry::{Index, Payload, ProposalId, Proposed, Term};
-use super::leadership::Leadership;
+use super::entry::{Index, Payload, Proposal, ProposalId, Term};
+use super::leadership::LeaderState;
 use super::log::Log;
-use super::machine::Machine;
 use super::message::{Body, Message};
 use super::read::Reads;
 use super::settings::Settings;
+use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 use podlab_engine::{SimDuration, SimTime, Stream};
 
-/// What part a member plays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It follows a leader, or waits for one.
     Follower,
-    /// It asks whether it could win an election.
+    /// In the PreVote phase.
     PreCandidate,
-    /// It asks for votes.
     Candidate,
-    /// It decides what comes into the log.
     Leader,
 }
 
-/// What a member wants done, or tells.
+/// A message to send or an event for the caller.
 #[derive(Clone, Debug)]
-pub enum Output<M: Machine> {
-    /// Carry this message to that member.
+pub enum Output<M: StateMachine> {
     Send(MemberId, Message<M::Command, M>),
-    /// A command was committed and obeyed.
+    /// A command was committed and applied.
     Applied(M::Outcome),
     /// A change of the membership took effect here.
     Configured(Option<ProposalId>),
-    /// These reads may be answered from the machine now.
+    /// The reads with these sequence numbers may be served from the state machine.
     Readable(Vec<u64>),
     /// The machine was replaced by a snapshot of the leader.
     Restored,
-    /// Role, term or leader are not what they were.
+    /// The role, term or leader changed.
     RoleChanged,
     /// The member does not belong to the group any more.
     Removed,
 }
 
-/// A message of a machine's group.
-pub type MessageOf<M> = Message<<M as Machine>::Command, M>;
-pub(super) type BodyOf<M> = Body<<M as Machine>::Command, M>;
+/// The message type for the state machine `M`.
+pub type MessageOf<M> = Message<<M as StateMachine>::Command, M>;
+pub(super) type BodyOf<M> = Body<<M as StateMachine>::Command, M>;
 
-/// One member of a group.
 #[derive(Clone, Debug)]
-pub struct Raft<M: Machine> {
+pub struct Raft<M: StateMachine> {
     pub(super) id: MemberId,
     pub(super) settings: Settings,
     pub(super) random: Stream,
@@ -70,24 +64,22 @@ pub struct Raft<M: Machine> {
 
     pub(super) role: Role,
     pub(super) leader: Option<MemberId>,
-    /// When the leader was last heard of.
-    pub(super) heard: SimTime,
+    pub(super) last_leader_contact: SimTime,
     pub(super) election_due: SimTime,
-    /// How long this member waits for a leader, in this term.
-    pub(super) election_due_after: SimDuration,
+    pub(super) randomized_election_timeout: SimDuration,
     pub(super) votes: BTreeMap<MemberId, bool>,
-    pub(super) leadership: Option<Leadership>,
+    pub(super) leadership: Option<LeaderState>,
 
-    pub(super) proposals: VecDeque<(u64, Proposed<M::Command>)>,
+    pub(super) proposals: VecDeque<(u64, Proposal<M::Command>)>,
     pub(super) reads: Reads,
-    /// Messages to be sent as soon as the disk holds what they rest on.
+    /// Messages to send once the state that they depend on is persisted.
     pub(super) outbox: Vec<(MemberId, MessageOf<M>)>,
-    /// Messages that rest on the write under way.
-    pub(super) held: Vec<(MemberId, MessageOf<M>)>,
+    /// Messages that depend on the write in progress.
+    pub(super) awaiting_fsync: Vec<(MemberId, MessageOf<M>)>,
     pub(super) reported: (Role, Term, Option<MemberId>),
 }
 
-impl<M: Machine> Raft<M> {
+impl<M: StateMachine> Raft<M> {
     /// A member of a new group. All members of it are made with the same `configuration` and `machine`.
     pub fn bootstrap(
         id: MemberId,
@@ -105,7 +97,7 @@ impl<M: Machine> Raft<M> {
         raft
     }
 
-    /// A member that joins a group that exists: it knows nothing and waits for the leader to call.
+    /// A member that joins an existing group: it starts with an empty log and waits for the leader.
     pub fn joining(id: MemberId, machine: M, settings: Settings, random: Stream) -> Self {
         Self {
             id,
@@ -114,7 +106,7 @@ impl<M: Machine> Raft<M> {
             running: false,
             term: Term(0),
             vote: None,
-            log: Log::after(0, Term(0)),
+            log: Log::starting_after(0, Term(0)),
             disk: Disk::new(settings.fsync, 0, HardState::default()),
             machine,
             configuration: Configuration::default(),
@@ -122,15 +114,15 @@ impl<M: Machine> Raft<M> {
             applied: 0,
             role: Role::Follower,
             leader: None,
-            heard: SimTime::ZERO,
+            last_leader_contact: SimTime::ZERO,
             election_due: SimTime::MAX,
-            election_due_after: settings.election_timeout,
+            randomized_election_timeout: settings.election_timeout,
             votes: BTreeMap::new(),
             leadership: None,
             proposals: VecDeque::new(),
             reads: Reads::default(),
             outbox: Vec::new(),
-            held: Vec::new(),
+            awaiting_fsync: Vec::new(),
             reported: (Role::Follower, Term(0), None),
         }
     }
@@ -141,18 +133,18 @@ impl<M: Machine> Raft<M> {
             return;
         }
         self.running = true;
-        self.heard = now;
-        // A member that starts has all but one heartbeat of its first timeout behind it (`InitialElectionTickAdvance`).
+        self.last_leader_contact = now;
+        // The first election timeout is fast-forwarded by all but one heartbeat interval (`InitialElectionTickAdvance`).
         let advanced = self.settings.election_timeout.saturating_sub(self.settings.heartbeat);
         self.election_due = now + self.random_timeout().saturating_sub(advanced);
-        self.pump(now, out);
+        self.process_ready(now, out);
         if self.configuration.voters.len() == 1 && self.is_promotable() {
             self.campaign(now);
-            self.pump(now, out);
+            self.process_ready(now, out);
         }
     }
 
-    /// The power fails: what is not on the disk is gone.
+    /// Simulates a power failure: unpersisted state is lost.
     pub fn crash(&mut self) {
         self.running = false;
         self.disk.crash();
@@ -164,28 +156,27 @@ impl<M: Machine> Raft<M> {
         self.proposals.clear();
         self.reads = Reads::default();
         self.outbox.clear();
-        self.held.clear();
+        self.awaiting_fsync.clear();
         self.reported = (self.role, self.term, self.leader);
     }
 
-    /// Takes a proposal, to be committed here or passed on to the leader. While there is no leader it waits.
-    pub fn propose(&mut self, now: SimTime, number: u64, proposed: Proposed<M::Command>, out: &mut Vec<Output<M>>) {
+    /// Appends a proposal or forwards it to the leader. It is queued while there is no leader.
+    pub fn propose(&mut self, now: SimTime, number: u64, proposed: Proposal<M::Command>, out: &mut Vec<Output<M>>) {
         self.proposals.push_back((number, proposed));
-        self.pump(now, out);
+        self.process_ready(now, out);
     }
 
-    /// Forgets a proposal that is still waiting for a leader.
+    /// Drops a proposal that is still queued.
     pub fn withdraw(&mut self, number: u64) {
         self.proposals.retain(|(other, _)| *other != number);
     }
 
-    /// Asks for a linearizable read. Without a leader, or when messages are lost, nothing comes of it: ask again.
+    /// Starts a linearizable read. It is dropped without a leader or on message loss, so the caller must retry.
     pub fn read_index(&mut self, now: SimTime, number: u64, out: &mut Vec<Output<M>>) {
-        self.reads.ask(number);
-        self.pump(now, out);
+        self.reads.enqueue(number);
+        self.process_ready(now, out);
     }
 
-    /// Takes a message.
     pub fn receive(&mut self, now: SimTime, from: MemberId, message: MessageOf<M>, out: &mut Vec<Output<M>>) {
         if !self.running {
             return;
@@ -193,21 +184,21 @@ impl<M: Machine> Raft<M> {
         if self.accepts_term(now, from, &message) {
             self.step(now, from, message, out);
         }
-        self.pump(now, out);
+        self.process_ready(now, out);
     }
 
-    /// Lets time pass: ends a write, and does what is due.
+    /// Completes the disk write and fires the timers that are due.
     pub fn wake(&mut self, now: SimTime, out: &mut Vec<Output<M>>) {
         if !self.running {
             return;
         }
-        if let Some(took) = self.disk.finish(now) {
-            self.after_write(took, out);
+        if let Some(elapsed) = self.disk.finish_write(now) {
+            self.after_write(elapsed, out);
         }
         if self.disk.busy_until().is_none() {
             self.fire_timers(now);
         }
-        self.pump(now, out);
+        self.process_ready(now, out);
     }
 
     /// When to call [`Self::wake`] next, if nothing else happens before.
@@ -219,7 +210,7 @@ impl<M: Machine> Raft<M> {
         self.disk.busy_until().or_else(|| self.next_timer())
     }
 
-    /// Sets how long the disk takes to make a write safe, from the next write on.
+    /// Sets the fsync latency, from the next write on.
     pub fn set_fsync(&mut self, fsync: SimDuration) {
         self.settings.fsync = fsync;
         self.disk.fsync = fsync;

@@ -1,14 +1,14 @@
-//! What the leader knows of one other member.
+//! The leader's view of each follower's replication progress.
 
 use super::entry::Index;
 use podlab_engine::SimTime;
 
-/// How the leader sends to a member.
+/// The replication mode of a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sending {
-    /// It looks for the place where the logs agree: one message, then it waits for an answer or a heartbeat's.
+pub enum ProgressState {
+    /// Searching for the last matching index, one append at a time.
     Probe {
-        /// Whether it is waiting.
+        /// Waiting for the reply to an append or a heartbeat.
         paused: bool,
     },
     /// The logs agree, and entries are sent as they come.
@@ -22,88 +22,86 @@ pub enum Sending {
     },
 }
 
-/// What the leader knows of one other member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// Up to here the member's log is known to be the leader's.
+    /// The highest index known to match the leader's log.
     pub matched: Index,
     /// The next entry to send.
     pub next: Index,
-    /// How it is sent to.
-    pub sending: Sending,
-    /// Whether it was heard of since the leader last counted its quorum.
+    pub state: ProgressState,
+    /// Whether the follower has sent a message since the last quorum check.
     pub active: bool,
-    /// The last round of reads that it confirmed.
-    pub(super) round: u64,
-    /// The commit index that it was last told.
+    /// The last ReadIndex round that the follower confirmed.
+    pub(super) read_round: u64,
+    /// The last commit index sent to the follower.
     pub(super) commit_sent: Index,
-    /// Whether something is to be sent even if there is nothing new, to find out what was lost.
-    pub(super) nudged: bool,
+    /// Send an append even without new entries, to detect lost messages.
+    pub(super) force_send: bool,
 }
 
 impl Progress {
     pub(super) fn probing(next: Index) -> Self {
-        let sending = Sending::Probe { paused: false };
-        Self { matched: 0, next, sending, active: false, round: 0, commit_sent: 0, nudged: false }
+        let state = ProgressState::Probe { paused: false };
+        Self { matched: 0, next, state, active: false, read_round: 0, commit_sent: 0, force_send: false }
     }
 
     /// The member has everything up to `index`.
-    pub(super) fn accepted(&mut self, index: Index) {
+    pub(super) fn on_accepted(&mut self, index: Index) {
         self.matched = self.matched.max(index);
         self.next = self.next.max(self.matched + 1);
-        match self.sending {
-            Sending::Probe { .. } => self.replicate(),
-            Sending::Snapshot { index, .. } if self.matched >= index => self.replicate(),
+        match self.state {
+            ProgressState::Probe { .. } => self.become_replicate(),
+            ProgressState::Snapshot { index, .. } if self.matched >= index => self.become_replicate(),
             _ => {}
         }
     }
 
     /// The member does not have the entry at `previous`, but may agree at `hint`.
-    pub(super) fn rejected(&mut self, previous: Index, hint: Index) {
-        match self.sending {
-            Sending::Replicate if previous > self.matched => self.probe(),
-            // An answer to an older probe says nothing.
-            Sending::Probe { .. } if previous + 1 == self.next => {
+    pub(super) fn on_rejected(&mut self, previous: Index, hint: Index) {
+        match self.state {
+            ProgressState::Replicate if previous > self.matched => self.become_probe(),
+            // Replies to older probes are ignored.
+            ProgressState::Probe { .. } if previous + 1 == self.next => {
                 self.next = previous.min(hint + 1).max(self.matched + 1);
-                self.sending = Sending::Probe { paused: false };
+                self.state = ProgressState::Probe { paused: false };
             }
             _ => {}
         }
     }
 
     /// The member answered a heartbeat: if it still lacks something, a message was lost.
-    pub(super) fn alive(&mut self, last_index: Index) {
-        if let Sending::Probe { paused } = &mut self.sending {
+    pub(super) fn on_heartbeat_reply(&mut self, last_index: Index) {
+        if let ProgressState::Probe { paused } = &mut self.state {
             *paused = false;
         }
-        self.nudged = self.matched < last_index;
+        self.force_send = self.matched < last_index;
     }
 
-    pub(super) fn probe(&mut self) {
+    pub(super) fn become_probe(&mut self) {
         self.next = self.matched + 1;
-        self.sending = Sending::Probe { paused: false };
+        self.state = ProgressState::Probe { paused: false };
     }
 
-    fn replicate(&mut self) {
+    fn become_replicate(&mut self) {
         self.next = self.matched + 1;
-        self.sending = Sending::Replicate;
+        self.state = ProgressState::Replicate;
     }
 
     /// Whether there is something to send, given the leader's last entry and commit index.
-    pub(super) fn wants(&self, last_index: Index, commit: Index) -> bool {
-        match self.sending {
-            Sending::Probe { paused } => !paused,
-            Sending::Replicate => self.nudged || self.next <= last_index || self.commit_sent < commit,
-            Sending::Snapshot { .. } => false,
+    pub(super) fn should_send(&self, last_index: Index, commit: Index) -> bool {
+        match self.state {
+            ProgressState::Probe { paused } => !paused,
+            ProgressState::Replicate => self.force_send || self.next <= last_index || self.commit_sent < commit,
+            ProgressState::Snapshot { .. } => false,
         }
     }
 
     /// Entries up to `last_index` and the commit index were sent.
-    pub(super) fn sent(&mut self, last_index: Index, commit: Index) {
-        self.nudged = false;
+    pub(super) fn on_sent(&mut self, last_index: Index, commit: Index) {
+        self.force_send = false;
         self.commit_sent = commit;
-        match &mut self.sending {
-            Sending::Probe { paused } => *paused = true,
+        match &mut self.state {
+            ProgressState::Probe { paused } => *paused = true,
             _ => self.next = last_index + 1,
         }
     }

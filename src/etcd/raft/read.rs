@@ -4,20 +4,20 @@
 use std::collections::VecDeque;
 
 use super::entry::Index;
-use super::machine::Machine;
 use super::message::Body;
 use super::node::Raft;
 use super::progress::Progress;
+use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 
-/// Reads on their way.
+/// Pending reads, by stage.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reads {
-    /// Asked for here, and not passed on yet.
-    asked: Vec<u64>,
-    /// Asked of this leader before it has committed anything in its term, so that it does not know yet what is.
-    early: Vec<(MemberId, Vec<u64>)>,
-    /// Asked of this leader, and waiting for a quorum to confirm that it leads.
+    /// Requested on this member and not yet forwarded.
+    queued: Vec<u64>,
+    /// Received by a leader that has not yet committed an entry of its term, so its commit index may be stale.
+    postponed: Vec<(MemberId, Vec<u64>)>,
+    /// Waiting for a quorum to confirm this member's leadership.
     unconfirmed: VecDeque<Unconfirmed>,
     /// Waiting for this member to apply up to an index.
     unapplied: Vec<(Index, Vec<u64>)>,
@@ -32,8 +32,8 @@ struct Unconfirmed {
 }
 
 impl Reads {
-    pub(super) fn ask(&mut self, number: u64) {
-        self.asked.push(number);
+    pub(super) fn enqueue(&mut self, number: u64) {
+        self.queued.push(number);
     }
 
     pub(super) fn wait_for(&mut self, index: Index, numbers: Vec<u64>) {
@@ -41,7 +41,7 @@ impl Reads {
     }
 
     /// The reads that may be answered once `applied` is applied.
-    pub(super) fn ready(&mut self, applied: Index) -> Vec<u64> {
+    pub(super) fn take_ready(&mut self, applied: Index) -> Vec<u64> {
         if self.unapplied.is_empty() {
             return Vec::new();
         }
@@ -49,18 +49,18 @@ impl Reads {
     }
 
     pub(super) fn lose_leadership(&mut self) {
-        self.early.clear();
+        self.postponed.clear();
         self.unconfirmed.clear();
     }
 }
 
-impl<M: Machine> Raft<M> {
-    /// Starts the reads that were asked for here, or asks the leader. Without a leader they are dropped.
-    pub(super) fn take_reads(&mut self) {
-        if self.reads.asked.is_empty() {
+impl<M: StateMachine> Raft<M> {
+    /// Starts the queued reads or forwards them to the leader. Without a leader they are dropped.
+    pub(super) fn process_queued_reads(&mut self) {
+        if self.reads.queued.is_empty() {
             return;
         }
-        let numbers = std::mem::take(&mut self.reads.asked);
+        let numbers = std::mem::take(&mut self.reads.queued);
         match self.leader {
             Some(leader) if leader == self.id => self.on_read_index(leader, numbers),
             Some(leader) => self.send(leader, Body::ReadIndex(numbers)),
@@ -75,14 +75,14 @@ impl<M: Machine> Raft<M> {
         if self.log.term_at(self.commit) == Some(self.term) {
             self.start_reads(vec![(origin, numbers)]);
         } else {
-            self.reads.early.push((origin, numbers));
+            self.reads.postponed.push((origin, numbers));
         }
     }
 
-    /// The leader has committed an entry of its term, and so knows what is committed.
-    pub(super) fn start_early_reads(&mut self) {
-        let early = std::mem::take(&mut self.reads.early);
-        self.start_reads(early);
+    /// Called once the leader has committed an entry of its term.
+    pub(super) fn start_postponed_reads(&mut self) {
+        let postponed = std::mem::take(&mut self.reads.postponed);
+        self.start_reads(postponed);
     }
 
     fn start_reads(&mut self, reads: Vec<(MemberId, Vec<u64>)>) {
@@ -90,8 +90,8 @@ impl<M: Machine> Raft<M> {
         if reads.is_empty() {
             return;
         }
-        leadership.round += 1;
-        let round = leadership.round;
+        leadership.read_round += 1;
+        let round = leadership.read_round;
         let unconfirmed = |(origin, numbers)| Unconfirmed { round, index, origin, numbers };
         self.reads.unconfirmed.extend(reads.into_iter().map(unconfirmed));
         self.send_heartbeats();
@@ -101,11 +101,11 @@ impl<M: Machine> Raft<M> {
     /// Answers the reads whose round a quorum has confirmed.
     pub(super) fn confirm_reads(&mut self) {
         let Some(leadership) = &self.leadership else { return };
-        let (own, latest) = (self.id, leadership.round);
-        let confirmed = |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.round);
-        let agreed = self.configuration.agreed(|id| if id == own { latest } else { confirmed(id) });
-        while let Some(read) = self.reads.unconfirmed.pop_front_if(|read| read.round <= agreed) {
-            if read.origin == own {
+        let (own_id, latest) = (self.id, leadership.read_round);
+        let confirmed = |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.read_round);
+        let quorum_round = self.configuration.quorum_index(|id| if id == own_id { latest } else { confirmed(id) });
+        while let Some(read) = self.reads.unconfirmed.pop_front_if(|read| read.round <= quorum_round) {
+            if read.origin == own_id {
                 self.reads.wait_for(read.index, read.numbers);
             } else {
                 self.send(read.origin, Body::ReadIndexReply { numbers: read.numbers, index: read.index });

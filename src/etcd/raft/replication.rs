@@ -1,28 +1,28 @@
-//! Replication: the leader's log becomes everyone's, and what a quorum has on disk is committed.
+//! Log replication, commit index advancement and snapshot transfer.
 
 use std::sync::Arc;
 
-use super::entry::{Entry, Index, Payload, Proposed, Term};
-use super::machine::Machine;
+use super::entry::{Entry, Index, Payload, Proposal, Term};
 use super::message::{Body, Snapshot};
 use super::node::{BodyOf, Output, Raft};
-use super::progress::{Progress, Sending};
+use super::progress::{Progress, ProgressState};
+use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
-impl<M: Machine> Raft<M> {
+impl<M: StateMachine> Raft<M> {
     /// Writes waiting proposals into the log, or passes them on to the leader.
-    pub(super) fn take_proposals(&mut self) {
+    pub(super) fn process_queued_proposals(&mut self) {
         if self.proposals.is_empty() {
             return;
         }
         match (&self.leadership, self.leader) {
-            (Some(leadership), _) if leadership.successor.is_none() => {
+            (Some(leadership), _) if leadership.transferee.is_none() => {
                 let mut proposals = std::mem::take(&mut self.proposals);
                 for (number, proposed) in proposals.drain(..) {
                     self.append_proposal(self.id, number, proposed);
                 }
-                // The room stays, for the next time.
+                // Reuses the allocation.
                 proposals.append(&mut self.proposals);
                 self.proposals = proposals;
             }
@@ -34,8 +34,8 @@ impl<M: Machine> Raft<M> {
         }
     }
 
-    /// A proposal that another member passed on. It was meant for the leader of this term and is not passed on again.
-    pub(super) fn on_propose(&mut self, from: MemberId, proposals: Vec<(u64, Proposed<M::Command>)>) {
+    /// Handles forwarded proposals. A member that is not the leader drops them.
+    pub(super) fn on_propose(&mut self, from: MemberId, proposals: Vec<(u64, Proposal<M::Command>)>) {
         for (number, proposed) in proposals {
             let Some(leadership) = &mut self.leadership else { return };
             if leadership.seen.entry(from).or_default().insert(number) {
@@ -44,39 +44,39 @@ impl<M: Machine> Raft<M> {
         }
     }
 
-    fn append_proposal(&mut self, origin: MemberId, number: u64, proposed: Proposed<M::Command>) {
+    fn append_proposal(&mut self, origin: MemberId, number: u64, proposed: Proposal<M::Command>) {
         match proposed {
-            Proposed::Command(command) => {
+            Proposal::Command(command) => {
                 self.log.append(self.term, Payload::Command(command));
             }
-            Proposed::Change(change) => self.append_change(origin, number, change),
+            Proposal::Change(change) => self.append_change(origin, number, change),
         }
     }
 
-    /// Queues for each follower what it lacks.
+    /// Queues an append or a snapshot for each follower that needs one.
     pub(super) fn queue_appends(&mut self, now: SimTime) {
         let Some(mut leadership) = self.leadership.take() else { return };
         let last_index = self.log.last_index();
         for (to, progress) in &mut leadership.progress {
-            if !progress.wants(last_index, self.commit) {
+            if !progress.should_send(last_index, self.commit) {
                 continue;
             }
             if let Some(body) = self.append_for(progress) {
-                progress.sent(last_index, self.commit);
+                progress.on_sent(last_index, self.commit);
                 self.send(*to, body);
             } else if progress.active {
-                progress.sending = Sending::Snapshot { index: self.applied, since: now };
+                progress.state = ProgressState::Snapshot { index: self.applied, since: now };
                 self.send(*to, Body::Snapshot(Arc::new(self.snapshot())));
             }
         }
         self.leadership = Some(leadership);
     }
 
-    /// The entries from `progress.next` on; nothing when the log does not reach back so far.
+    /// The entries from `progress.next` on; `None` if they were compacted.
     fn append_for(&self, progress: &Progress) -> Option<BodyOf<M>> {
         let previous_index = progress.next - 1;
         let previous_term = self.log.term_at(previous_index)?;
-        let entries = self.log.since(progress.next);
+        let entries = self.log.entries_from(progress.next);
         Some(Body::Append { previous_index, previous_term, entries, commit: self.commit })
     }
 
@@ -97,11 +97,11 @@ impl<M: Machine> Raft<M> {
         commit: Index,
     ) {
         if previous_index < self.commit {
-            // Late: all of this is known, and below the commit index nothing changes.
+            // A stale append: entries up to the commit index never change.
             return self.send(leader, Body::Appended(self.commit));
         }
         if self.log.term_at(previous_index) != Some(previous_term) {
-            let (hint_index, hint_term) = self.log.last_not_above(previous_index, previous_term);
+            let (hint_index, hint_term) = self.log.find_conflict_by_term(previous_index, previous_term);
             return self.send(leader, Body::Rejected { previous_index, hint_index, hint_term });
         }
         let last_new = previous_index + entries.len() as Index;
@@ -111,7 +111,7 @@ impl<M: Machine> Raft<M> {
                 Some(_) => {
                     assert!(entry.index > self.commit, "a committed entry would be overwritten");
                     self.log.truncate(entry.index);
-                    self.disk.truncated(entry.index);
+                    self.disk.truncate(entry.index);
                 }
                 None => {}
             }
@@ -123,25 +123,25 @@ impl<M: Machine> Raft<M> {
 
     pub(super) fn on_appended(&mut self, from: MemberId, index: Index) {
         if let Some(progress) = self.progress_mut(from) {
-            progress.accepted(index);
-            self.hand_over(from);
+            progress.on_accepted(index);
+            self.maybe_send_timeout_now(from);
         }
     }
 
     pub(super) fn on_rejected(&mut self, from: MemberId, previous: Index, (hint, term): (Index, Term)) {
-        let (agreed, _) = self.log.last_not_above(hint, term);
+        let (agreed, _) = self.log.find_conflict_by_term(hint, term);
         if let Some(progress) = self.progress_mut(from) {
-            progress.rejected(previous, agreed);
+            progress.on_rejected(previous, agreed);
         }
     }
 
     pub(super) fn on_heartbeat_reply(&mut self, now: SimTime, from: MemberId, round: u64) {
-        let (last_index, patience) = (self.log.last_index(), self.settings.election_timeout);
+        let (last_index, snapshot_timeout) = (self.log.last_index(), self.settings.election_timeout);
         let Some(progress) = self.progress_mut(from) else { return };
-        progress.alive(last_index);
-        progress.round = progress.round.max(round);
-        if matches!(progress.sending, Sending::Snapshot { since, .. } if now.since(since) > patience) {
-            progress.probe();
+        progress.on_heartbeat_reply(last_index);
+        progress.read_round = progress.read_round.max(round);
+        if matches!(progress.state, ProgressState::Snapshot { since, .. } if now.since(since) > snapshot_timeout) {
+            progress.become_probe();
         }
         self.confirm_reads();
     }
@@ -152,10 +152,10 @@ impl<M: Machine> Raft<M> {
         let Some(leadership) = &self.leadership else { return };
         let stable = self.disk.stable_index;
         let matched = |id| leadership.progress.get(&id).map_or(0, |progress: &Progress| progress.matched);
-        let agreed = self.configuration.agreed(|id| if id == self.id { stable } else { matched(id) });
+        let agreed = self.configuration.quorum_index(|id| if id == self.id { stable } else { matched(id) });
         if agreed > self.commit && self.log.term_at(agreed) == Some(self.term) {
             self.commit = agreed;
-            self.start_early_reads();
+            self.start_postponed_reads();
         }
     }
 
@@ -164,18 +164,17 @@ impl<M: Machine> Raft<M> {
             return self.send(leader, Body::Appended(self.commit));
         }
         if self.log.term_at(snapshot.index) == Some(snapshot.term) {
-            // The log reaches further, and what it has may have been acknowledged: the snapshot only tells what is
-            // committed.
+            // The log already covers the snapshot, and later entries may have been acknowledged: only advance the commit index.
             self.commit = snapshot.index;
             return self.send(leader, Body::Appended(snapshot.index));
         }
-        self.log = super::log::Log::after(snapshot.index, snapshot.term);
+        self.log = super::log::Log::starting_after(snapshot.index, snapshot.term);
         (self.commit, self.applied) = (snapshot.index, snapshot.index);
         self.machine = snapshot.state.clone();
         self.configuration = snapshot.configuration.clone();
-        self.disk.replaced(snapshot.index, self.hard_state());
-        // What rested on the write that this ended rests on the disk now.
-        self.outbox.splice(0..0, self.held.drain(..));
+        self.disk.reset_to(snapshot.index, self.hard_state());
+        // The snapshot supersedes the write in progress, so release the messages that waited for it.
+        self.outbox.splice(0..0, self.awaiting_fsync.drain(..));
         out.push(Output::Restored);
         self.send(leader, Body::Appended(snapshot.index));
     }

@@ -1,20 +1,19 @@
-//! The numbers that a member of a group is run with.
+//! Raft timing and log compaction settings.
 
 use super::entry::Index;
 use podlab_engine::SimDuration;
 
-/// How a member behaves in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Settings {
-    /// How often a leader shows that it is alive (`--heartbeat-interval`).
+    /// `--heartbeat-interval`.
     pub heartbeat: SimDuration,
-    /// How long a follower waits for it, at least; each waits up to twice as long (`--election-timeout`).
+    /// `--election-timeout`. The actual timeout is randomized up to twice this.
     pub election_timeout: SimDuration,
-    /// How long the disk takes to make a write safe.
+    /// Latency of one disk write.
     pub fsync: SimDuration,
-    /// After so many applied entries the log is cut (`--snapshot-count`).
+    /// Applied entries between log compactions (`--snapshot-count`).
     pub snapshot_count: Index,
-    /// So many entries are kept then, for followers that lag behind a little.
+    /// Entries retained after a compaction, for slow followers.
     pub catch_up_entries: Index,
 }
 

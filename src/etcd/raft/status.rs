@@ -1,54 +1,46 @@
-//! A member as a lesson shows it.
+//! Status and accessors of a Raft node.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::configuration::Configuration;
 use super::entry::{Entry, Index, Term};
-use super::machine::Machine;
 use super::node::{Raft, Role};
 use super::progress::Progress;
 use super::settings::Settings;
+use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
-/// What a member is and knows.
+/// A snapshot of a node's state, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Status {
-    /// Which member.
     pub id: MemberId,
-    /// Whether it runs.
     pub running: bool,
-    /// What it is.
     pub role: Role,
-    /// The term it is in.
     pub term: Term,
-    /// The leader it follows, or itself.
     pub leader: Option<MemberId>,
-    /// Whom it voted for in this term.
+    /// The candidate voted for in this term.
     pub vote: Option<MemberId>,
-    /// The votes it has received so far, while it campaigns.
+    /// Votes received in the current campaign.
     pub votes: BTreeMap<MemberId, bool>,
-    /// The first entry that it still holds.
+    /// The first index that has not been compacted.
     pub first_index: Index,
-    /// The last entry in its log.
     pub last_index: Index,
-    /// The last entry that is on its disk.
+    /// The last persisted index.
     pub stable_index: Index,
-    /// The last entry that it knows to be committed: `RAFT INDEX`.
+    /// The commit index: `RAFT INDEX`.
     pub commit: Index,
-    /// The last entry that it has obeyed: `RAFT APPLIED INDEX`.
+    /// The applied index: `RAFT APPLIED INDEX`.
     pub applied: Index,
-    /// The members that it knows of.
     pub configuration: Configuration,
-    /// What it knows of the others, while it leads.
+    /// Empty unless this member leads.
     pub progress: BTreeMap<MemberId, Progress>,
-    /// When it will campaign if it hears of no leader.
+    /// When the election timeout elapses.
     pub election_due: Option<SimTime>,
 }
 
-impl<M: Machine> Raft<M> {
-    /// What this member is and knows.
+impl<M: StateMachine> Raft<M> {
     #[must_use]
     pub fn status(&self) -> Status {
         let campaigns = self.running && self.leadership.is_none() && self.configuration.is_voter(self.id);
@@ -74,76 +66,68 @@ impl<M: Machine> Raft<M> {
     /// The last `count` entries of the log, oldest first.
     #[must_use]
     pub fn tail(&self, count: usize) -> Vec<Arc<Entry<M::Command>>> {
-        self.log.since((self.log.last_index() + 1).saturating_sub(count as Index))
+        self.log.entries_from((self.log.last_index() + 1).saturating_sub(count as Index))
     }
 
-    /// Which member this is.
     #[must_use]
     pub fn id(&self) -> MemberId {
         self.id
     }
 
-    /// Whether it runs.
     #[must_use]
     pub fn is_running(&self) -> bool {
         self.running
     }
 
-    /// What it is.
     #[must_use]
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// The term it is in.
     #[must_use]
     pub fn term(&self) -> Term {
         self.term
     }
 
-    /// The leader it follows, or itself.
     #[must_use]
     pub fn leader(&self) -> Option<MemberId> {
         self.leader
     }
 
-    /// The last entry that it knows to be committed.
+    /// The commit index.
     #[must_use]
     pub fn commit(&self) -> Index {
         self.commit
     }
 
-    /// The last entry that it has obeyed.
+    /// The applied index.
     #[must_use]
     pub fn applied(&self) -> Index {
         self.applied
     }
 
-    /// The members that it knows of.
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         &self.configuration
     }
 
-    /// The numbers that it is run with.
     #[must_use]
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// What it knows of another member, while it leads.
+    /// `None` unless this member leads.
     #[must_use]
     pub fn progress(&self, id: MemberId) -> Option<&Progress> {
         self.leadership.as_ref()?.progress.get(&id)
     }
 
-    /// The state that the log was applied to.
     #[must_use]
     pub fn machine(&self) -> &M {
         &self.machine
     }
 
-    /// The part of the state that is this member's own and not replicated: only that may be changed here.
+    /// Only for changing local state that is not replicated.
     pub fn machine_mut(&mut self) -> &mut M {
         &mut self.machine
     }

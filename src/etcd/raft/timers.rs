@@ -1,12 +1,12 @@
-//! What is due when: elections, heartbeats, the leader's count of its quorum.
+//! Election, heartbeat and check-quorum timers.
 
-use super::machine::Machine;
 use super::message::Body;
 use super::node::{Raft, Role};
+use super::state_machine::StateMachine;
 use crate::member_id::MemberId;
 use podlab_engine::SimTime;
 
-impl<M: Machine> Raft<M> {
+impl<M: StateMachine> Raft<M> {
     /// When the next timer is due. A leader without followers and a member without a vote have none.
     pub(super) fn next_timer(&self) -> Option<SimTime> {
         match &self.leadership {
@@ -37,7 +37,7 @@ impl<M: Machine> Raft<M> {
 
     pub(super) fn send_heartbeats(&mut self) {
         let Some(leadership) = &self.leadership else { return };
-        let (round, commit) = (leadership.round, self.commit);
+        let (round, commit) = (leadership.read_round, self.commit);
         let due: Vec<_> = leadership.progress.iter().map(|(to, p)| (*to, p.matched.min(commit))).collect();
         for (to, commit) in due {
             self.send(to, Body::Heartbeat { commit, round });
@@ -51,17 +51,17 @@ impl<M: Machine> Raft<M> {
             return;
         }
         leadership.quorum_check_due = now + self.settings.election_timeout;
-        leadership.successor = None;
-        let (own, progress) = (self.id, &mut leadership.progress);
-        let alive = self.configuration.has_quorum(|id| id == own || progress.get(&id).is_some_and(|p| p.active));
+        leadership.transferee = None;
+        let (own_id, progress) = (self.id, &mut leadership.progress);
+        let alive = self.configuration.has_quorum(|id| id == own_id || progress.get(&id).is_some_and(|p| p.active));
         progress.values_mut().for_each(|progress| progress.active = false);
         if !alive {
             self.become_follower(now, self.term, None);
         }
     }
 
-    /// Notes for the leader's count that `from` is alive.
-    pub(super) fn heard_from(&mut self, from: MemberId) {
+    /// Counts `from` in the leader's next quorum check.
+    pub(super) fn mark_active(&mut self, from: MemberId) {
         if self.role == Role::Leader
             && let Some(progress) = self.progress_mut(from)
         {

@@ -1,4 +1,4 @@
-//! Alarms: what stops a group of etcd members from taking writes until a person has looked at it.
+//! etcd alarms, which block writes until an operator disarms them.
 
 use std::fmt;
 
@@ -7,13 +7,10 @@ use crate::member_id::MemberId;
 /// An alarm that one member raised for the whole group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Alarm {
-    /// Who raised it.
     pub member: MemberId,
-    /// What is wrong.
     pub kind: AlarmKind,
 }
 
-/// What is wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum AlarmKind {
     /// The database of the member has reached its quota.

@@ -1,12 +1,10 @@
-//! How much of the disk the database takes. The file never shrinks by itself: compaction frees pages inside of it, later
-//! writes use them again, and only a defragmentation gives them back.
+//! Size accounting for the backend database. Compaction frees pages for reuse; only defragmentation shrinks the file.
 
 /// The quota when none is set. Source: `server/storage/quota.go`, `DefaultQuotaBytes`.
 pub const QUOTA_DEFAULT: u64 = 2 * 1024 * 1024 * 1024;
-/// What a database without keys takes: five pages.
-const EMPTY: u64 = 5 * PAGE;
-const PAGE: u64 = 4096;
-/// What a record takes beside its key and value: revision, versions, lease, page headers.
+const EMPTY_SIZE: u64 = 5 * PAGE_SIZE;
+const PAGE_SIZE: u64 = 4096;
+/// Bytes per record besides key and value: revision, versions, lease, page headers.
 const RECORD_OVERHEAD: u64 = 64;
 
 /// The size of the database file and what of it is used, in bytes.
@@ -19,7 +17,7 @@ pub struct Backend {
 
 impl Backend {
     pub(super) fn new() -> Self {
-        Self { used: 0, file: EMPTY, quota: QUOTA_DEFAULT }
+        Self { used: 0, file: EMPTY_SIZE, quota: QUOTA_DEFAULT }
     }
 
     /// Size of the file: `DB SIZE`.
@@ -31,7 +29,7 @@ impl Backend {
     /// The part of the file that is used: `IN USE`.
     #[must_use]
     pub fn in_use(&self) -> u64 {
-        EMPTY + self.used.div_ceil(PAGE) * PAGE
+        EMPTY_SIZE + self.used.div_ceil(PAGE_SIZE) * PAGE_SIZE
     }
 
     /// The size at which the NOSPACE alarm goes off: `QUOTA`.
@@ -40,9 +38,8 @@ impl Backend {
         self.quota
     }
 
-    /// Whether a request of `bytes` still fits the quota.
     #[must_use]
-    pub fn has_room_for(&self, bytes: u64) -> bool {
+    pub fn fits_quota(&self, bytes: u64) -> bool {
         self.file + bytes < self.quota
     }
 

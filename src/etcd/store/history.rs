@@ -1,4 +1,4 @@
-//! What happened since the last compaction, so that a watch can start in the past and an old revision can be read.
+//! The event history since the last compaction, for watches and reads at past revisions.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,13 +10,11 @@ use crate::shared_list::SharedList;
 /// One change of one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event<V> {
-    /// The revision that the change made.
     pub revision: Revision,
-    /// The key.
     pub key: Key,
-    /// What stands there now; `None`: the key was deleted.
+    /// `None` for a deletion.
     pub current: Option<Arc<KeyValue<V>>>,
-    /// What stood there; `None`: the key was created.
+    /// `None` for a creation.
     pub previous: Option<Arc<KeyValue<V>>>,
 }
 
@@ -40,13 +38,12 @@ impl<V: Clone> History<V> {
         self.events.iter_from(self.position_of(from))
     }
 
-    /// For every key of `range` that has changed after `revision`: what stood there in `revision`.
-    pub(super) fn undone(&self, range: &KeyRange, revision: Revision) -> BTreeMap<Key, Option<Arc<KeyValue<V>>>> {
+    /// The value at `revision` of each key in `range` that has changed since.
+    pub(super) fn values_at(&self, range: &KeyRange, revision: Revision) -> BTreeMap<Key, Option<Arc<KeyValue<V>>>> {
         let later = self.since(revision.next()).rev().filter(|event| range.contains(&event.key));
         later.map(|event| (event.key.clone(), event.previous.clone())).collect()
     }
 
-    /// Forgets the events before `revision`.
     pub(super) fn drop_before(&mut self, revision: Revision) {
         self.events.drop_before(self.position_of(revision));
     }

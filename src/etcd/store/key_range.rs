@@ -1,23 +1,21 @@
-//! Which keys a read, a deletion or a watch is about.
+//! Key ranges for reads, deletions and watches.
 
 use super::key_value::Key;
 
-/// One key, or all keys with a prefix (from some key on, for lists that arrive page by page).
+/// One key, or all keys with a prefix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyRange {
-    /// This key.
     Key(Key),
     /// Keys that begin with `prefix` and are not smaller than `from`.
     Prefix {
-        /// What the keys begin with; empty for every key.
+        /// Empty matches every key.
         prefix: Key,
-        /// The smallest key wanted.
+        /// Inclusive lower bound, for pagination.
         from: Key,
     },
 }
 
 impl KeyRange {
-    /// One key.
     pub fn key(key: impl Into<Key>) -> Self {
         Self::Key(key.into())
     }
@@ -33,7 +31,6 @@ impl KeyRange {
         Self::Prefix { prefix: prefix.into(), from: format!("{last}\0").into() }
     }
 
-    /// Whether `key` is meant.
     #[must_use]
     pub fn contains(&self, key: &str) -> bool {
         match self {
@@ -42,7 +39,7 @@ impl KeyRange {
         }
     }
 
-    /// Whether `key` and every greater key lie behind the range.
+    /// Whether `key` sorts after every key in the range.
     pub(super) fn ends_before(&self, key: &str) -> bool {
         match self {
             Self::Key(one) => key > &**one,

@@ -1,4 +1,4 @@
-//! A key and what is stored under it, with the revisions that optimistic concurrency lives by.
+//! Keys, values and revisions.
 
 use std::fmt;
 use std::sync::Arc;
@@ -8,16 +8,14 @@ use super::lease::LeaseId;
 /// A key such as `/registry/pods/default/web`.
 pub type Key = Arc<str>;
 
-/// The number of a state of the whole store. Every transaction that changes something makes the next one; Kubernetes
-/// shows it as `resourceVersion`.
+/// A store-wide version, incremented by every transaction that changes something. Kubernetes shows it as `resourceVersion`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision(pub u64);
 
 impl Revision {
-    /// No revision: what a key that does not exist has.
+    /// The revision of a key that does not exist.
     pub const NONE: Self = Self(0);
 
-    /// The revision after this one.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0 + 1)
@@ -30,8 +28,7 @@ impl fmt::Display for Revision {
     }
 }
 
-/// What can be stored. The store never looks into it; it only needs to know how much room it takes. Values are cloned
-/// into every member, so they had better be shared (`Arc`).
+/// An opaque stored value. Every member holds a clone, so cloning should be cheap (`Arc`).
 pub trait Value: Clone + Send + Sync {
     /// Bytes that the encoded value would take in the database.
     fn size(&self) -> u64;
@@ -40,16 +37,14 @@ pub trait Value: Clone + Send + Sync {
 /// A key with its present value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeyValue<V> {
-    /// The key.
     pub key: Key,
     /// The revision in which the key was created, after its last deletion.
     pub create_revision: Revision,
     /// The revision in which it was last written.
     pub mod_revision: Revision,
-    /// How often it has been written since it was created; 1 right after.
+    /// The number of writes since creation, starting at 1.
     pub version: u64,
-    /// The lease that it dies with.
+    /// The key is deleted when this lease is revoked.
     pub lease: Option<LeaseId>,
-    /// What is stored.
     pub value: V,
 }

@@ -1,5 +1,5 @@
-//! The present keys in order. Sorted leaves are shared between a store and its clones, so a checkpoint costs one count
-//! per leaf, and a write after it copies one leaf.
+//! The current keys, as a sorted copy-on-write map. Clones share leaves, so a checkpoint costs one reference count per leaf,
+//! and a write after it copies one leaf.
 
 use std::sync::Arc;
 
@@ -13,28 +13,28 @@ const LEAF_MIN: usize = 16;
 
 type Leaf<V> = Arc<Vec<Entry<V>>>;
 
-/// An entry under the mark of its key: looking through the marks of a leaf, which lie side by side, takes less time than half a
-/// dozen comparisons of texts that lie anywhere.
+/// An entry with the hash of its key. Scanning a leaf's contiguous hashes is faster than a binary search over heap-allocated
+/// strings.
 #[derive(Debug)]
 struct Entry<V> {
-    mark: u32,
+    hash: u32,
     kv: Arc<KeyValue<V>>,
 }
 
 impl<V> Clone for Entry<V> {
     fn clone(&self) -> Self {
-        Self { mark: self.mark, kv: Arc::clone(&self.kv) }
+        Self { hash: self.hash, kv: Arc::clone(&self.kv) }
     }
 }
 
 impl<V> Entry<V> {
-    fn of(kv: Arc<KeyValue<V>>) -> Self {
-        Self { mark: mark(&kv.key), kv }
+    fn new(kv: Arc<KeyValue<V>>) -> Self {
+        Self { hash: hash_key(&kv.key), kv }
     }
 }
 
-/// A number that keys seldom share. It decides nothing but how fast a key is found.
-fn mark(key: &str) -> u32 {
+/// Only speeds up lookups; collisions are harmless.
+fn hash_key(key: &str) -> u32 {
     let fold = |sum: u64, word: u64| (sum.rotate_left(5) ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     let mut chunks = key.as_bytes().chunks_exact(8);
     let sum = chunks
@@ -44,30 +44,29 @@ fn mark(key: &str) -> u32 {
     (sum >> 32) as u32
 }
 
-/// Where `key` stands in a leaf.
 fn find<V>(leaf: &[Entry<V>], key: &str) -> Option<usize> {
-    let mark = mark(key);
-    leaf.iter().position(|entry| entry.mark == mark && *entry.kv.key == *key)
+    let hash = hash_key(key);
+    leaf.iter().position(|entry| entry.hash == hash && *entry.kv.key == *key)
 }
 
-/// A leaf under its first key, so that the leaf of a key is found without touching any other.
+/// A leaf with its first key, so that a search need not dereference other leaves.
 #[derive(Clone, Debug)]
-struct Shelf<V> {
-    first: Key,
+struct LeafSlot<V> {
+    first_key: Key,
     leaf: Leaf<V>,
 }
 
-impl<V> Shelf<V> {
-    fn of(entries: Vec<Entry<V>>) -> Option<Self> {
+impl<V> LeafSlot<V> {
+    fn new(entries: Vec<Entry<V>>) -> Option<Self> {
         let first = Arc::clone(&entries.first()?.kv.key);
-        Some(Self { first, leaf: Arc::new(entries) })
+        Some(Self { first_key: first, leaf: Arc::new(entries) })
     }
 }
 
 /// Keys with their values, in the order of the keys. No leaf is empty.
 #[derive(Clone, Debug)]
 pub(super) struct Keyspace<V> {
-    leaves: Vec<Shelf<V>>,
+    leaves: Vec<LeafSlot<V>>,
     len: usize,
 }
 
@@ -81,32 +80,32 @@ impl<V> Keyspace<V> {
     }
 
     pub(super) fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
-        let leaf = &self.leaves.get(self.leaf_of(key))?.leaf;
+        let leaf = &self.leaves.get(self.leaf_index(key))?.leaf;
         find(leaf, key).map(|at| &leaf[at].kv)
     }
 
-    /// Stores `entry` and returns what stood there.
+    /// Returns the replaced entry.
     pub(super) fn insert(&mut self, entry: Arc<KeyValue<V>>) -> Option<Arc<KeyValue<V>>> {
-        let number = self.leaf_of(&entry.key);
-        let Some(shelf) = self.leaves.get_mut(number) else {
-            self.leaves.extend(Shelf::of(vec![Entry::of(entry)]));
+        let number = self.leaf_index(&entry.key);
+        let Some(slot) = self.leaves.get_mut(number) else {
+            self.leaves.extend(LeafSlot::new(vec![Entry::new(entry)]));
             self.len += 1;
             return None;
         };
-        let leaf = Arc::make_mut(&mut shelf.leaf);
+        let leaf = Arc::make_mut(&mut slot.leaf);
         match find(leaf, &entry.key) {
             Some(at) => Some(std::mem::replace(&mut leaf[at].kv, entry)),
             None => {
                 let at = leaf.partition_point(|other| other.kv.key < entry.key);
                 if at == 0 {
-                    shelf.first = Arc::clone(&entry.key);
+                    slot.first_key = Arc::clone(&entry.key);
                 }
-                leaf.insert(at, Entry::of(entry));
+                leaf.insert(at, Entry::new(entry));
                 self.len += 1;
                 if leaf.len() > LEAF_MAX {
                     // A leaf that grows at its end holds keys that arrive in order: leave it nearly full.
                     let upper = leaf.split_off(if at + 1 == leaf.len() { LEAF_MAX - LEAF_MIN } else { LEAF_MAX / 2 });
-                    if let Some(upper) = Shelf::of(upper) {
+                    if let Some(upper) = LeafSlot::new(upper) {
                         self.leaves.insert(number + 1, upper);
                     }
                 }
@@ -115,12 +114,11 @@ impl<V> Keyspace<V> {
         }
     }
 
-    /// Takes `key` away and returns what stood there.
     pub(super) fn remove(&mut self, key: &str) -> Option<Arc<KeyValue<V>>> {
-        let number = self.leaf_of(key);
-        let shelf = self.leaves.get_mut(number)?;
-        let at = find(&shelf.leaf, key)?;
-        let leaf = Arc::make_mut(&mut shelf.leaf);
+        let number = self.leaf_index(key);
+        let slot = self.leaves.get_mut(number)?;
+        let at = find(&slot.leaf, key)?;
+        let leaf = Arc::make_mut(&mut slot.leaf);
         let removed = leaf.remove(at).kv;
         self.len -= 1;
         let Some(first) = leaf.first() else {
@@ -128,10 +126,10 @@ impl<V> Keyspace<V> {
             return Some(removed);
         };
         if at == 0 {
-            shelf.first = Arc::clone(&first.kv.key);
+            slot.first_key = Arc::clone(&first.kv.key);
         }
         if leaf.len() < LEAF_MIN {
-            self.join(number);
+            self.merge_with_next(number);
         }
         Some(removed)
     }
@@ -139,9 +137,9 @@ impl<V> Keyspace<V> {
     /// The entries of `range`, in order.
     pub(super) fn range<'a>(&'a self, range: &'a KeyRange) -> impl Iterator<Item = &'a Arc<KeyValue<V>>> {
         let start = range.start();
-        let first = self.leaf_of(start);
-        let skip = self.leaves.get(first).map_or(0, |shelf| shelf.leaf.partition_point(|entry| &*entry.kv.key < start));
-        let entries = self.leaves.iter().skip(first).flat_map(|shelf| shelf.leaf.iter().map(|entry| &entry.kv));
+        let first = self.leaf_index(start);
+        let skip = self.leaves.get(first).map_or(0, |slot| slot.leaf.partition_point(|entry| &*entry.kv.key < start));
+        let entries = self.leaves.iter().skip(first).flat_map(|slot| slot.leaf.iter().map(|entry| &entry.kv));
         entries.skip(skip).take_while(move |entry| !range.ends_before(&entry.key))
     }
 
@@ -149,7 +147,7 @@ impl<V> Keyspace<V> {
     pub(super) fn count(&self, range: &KeyRange) -> usize {
         let start = range.start();
         let mut count = 0;
-        for Shelf { leaf, .. } in self.leaves.iter().skip(self.leaf_of(start)) {
+        for LeafSlot { leaf, .. } in self.leaves.iter().skip(self.leaf_index(start)) {
             let from = leaf.partition_point(|entry| &*entry.kv.key < start);
             let to = leaf.partition_point(|entry| &*entry.kv.key < start || !range.ends_before(&entry.kv.key));
             count += to - from;
@@ -160,13 +158,13 @@ impl<V> Keyspace<V> {
         count
     }
 
-    /// The leaf in which `key` stands or would stand.
-    fn leaf_of(&self, key: &str) -> usize {
-        let after = self.leaves.partition_point(|shelf| &*shelf.first <= key);
+    /// The leaf that holds or would hold `key`.
+    fn leaf_index(&self, key: &str) -> usize {
+        let after = self.leaves.partition_point(|slot| &*slot.first_key <= key);
         after.saturating_sub(1)
     }
 
-    fn join(&mut self, number: usize) {
+    fn merge_with_next(&mut self, number: usize) {
         let (Some(left), Some(right)) = (self.leaves.get(number), self.leaves.get(number + 1)) else { return };
         if left.leaf.len() + right.leaf.len() <= LEAF_MAX / 2 {
             let right = self.leaves.remove(number + 1);

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use super::key_value::Key;
 use podlab_engine::SimDuration;
 
-/// The number of a lease, shown in hexadecimal.
+/// Displayed in hexadecimal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LeaseId(pub u64);
 
@@ -18,12 +18,11 @@ impl fmt::Display for LeaseId {
     }
 }
 
-/// A lease and what dies with it.
+/// A lease and the keys that are deleted with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lease {
-    /// How long it lives after it was granted or last renewed.
+    /// Counted from the grant or the last renewal.
     pub ttl: SimDuration,
-    /// The keys tied to it.
     pub keys: BTreeSet<Key>,
 }
 
@@ -32,7 +31,7 @@ pub struct Lease {
 pub(super) struct Leases(BTreeMap<LeaseId, Arc<Lease>>);
 
 impl Leases {
-    /// Adds a lease; false when the number is taken.
+    /// Returns false if the ID is in use.
     pub(super) fn grant(&mut self, id: LeaseId, ttl: SimDuration) -> bool {
         if self.0.contains_key(&id) {
             return false;
@@ -40,7 +39,6 @@ impl Leases {
         self.0.insert(id, Arc::new(Lease { ttl, keys: BTreeSet::new() })).is_none()
     }
 
-    /// Takes a lease away and returns it.
     pub(super) fn revoke(&mut self, id: LeaseId) -> Option<Arc<Lease>> {
         self.0.remove(&id)
     }

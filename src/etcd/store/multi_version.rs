@@ -65,13 +65,11 @@ impl<V: Value> Store<V> {
         self.compacted
     }
 
-    /// How many keys there are.
     #[must_use]
     pub fn key_count(&self) -> usize {
         self.keys.len()
     }
 
-    /// What stands under `key` now.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
         self.keys.get(key)
@@ -95,8 +93,8 @@ impl<V: Value> Store<V> {
         match at {
             Some(at) if at > self.revision => Err(EtcdError::FutureRevision),
             Some(at) if at < self.compacted => Err(EtcdError::Compacted),
-            Some(at) if at < self.revision => Ok(self.range_in_the_past(range, limit, at)),
-            _ => Ok(self.range_now(range, limit)),
+            Some(at) if at < self.revision => Ok(self.range_at(range, limit, at)),
+            _ => Ok(self.range_latest(range, limit)),
         }
     }
 
@@ -121,18 +119,17 @@ impl<V: Value> Store<V> {
         &self.backend
     }
 
-    /// The alarms that are on.
+    /// The active alarms.
     pub fn alarms(&self) -> impl Iterator<Item = Alarm> {
         self.alarms.iter().copied()
     }
 
-    /// A lease.
     #[must_use]
     pub fn lease(&self, id: LeaseId) -> Option<&Lease> {
         self.leases.get(id)
     }
 
-    /// All leases, in the order of their numbers.
+    /// Ordered by ID.
     pub fn leases(&self) -> impl Iterator<Item = (LeaseId, &Lease)> {
         self.leases.iter()
     }
@@ -165,23 +162,23 @@ impl<V: Value> Store<V> {
         (hash ^ (hash >> 32)) as u32
     }
 
-    pub(super) fn range_now(&self, range: &KeyRange, limit: Option<usize>) -> RangeResponse<V> {
+    pub(super) fn range_latest(&self, range: &KeyRange, limit: Option<usize>) -> RangeResponse<V> {
         let kvs: Vec<_> = self.keys.range(range).take(limit.unwrap_or(usize::MAX)).cloned().collect();
         let count = if limit.is_some_and(|limit| kvs.len() == limit) { self.keys.count(range) } else { kvs.len() };
         RangeResponse { kvs, count, revision: self.revision }
     }
 
     /// The present keys with every later change undone.
-    fn range_in_the_past(&self, range: &KeyRange, limit: Option<usize>, at: Revision) -> RangeResponse<V> {
-        let undone = self.history.undone(range, at);
-        let existed = undone.values().flatten().count();
-        let exist = undone.keys().filter(|key| self.keys.get(key).is_some()).count();
-        let mut now = self.keys.range(range).filter(|entry| !undone.contains_key(&entry.key)).peekable();
-        let mut then = undone.values().flatten().peekable();
-        let merged = std::iter::from_fn(|| match (now.peek(), then.peek()) {
-            (Some(unchanged), Some(changed)) if unchanged.key < changed.key => now.next(),
-            (Some(_), None) => now.next(),
-            _ => then.next(),
+    fn range_at(&self, range: &KeyRange, limit: Option<usize>, at: Revision) -> RangeResponse<V> {
+        let past_values = self.history.values_at(range, at);
+        let existed = past_values.values().flatten().count();
+        let exist = past_values.keys().filter(|key| self.keys.get(key).is_some()).count();
+        let mut current = self.keys.range(range).filter(|entry| !past_values.contains_key(&entry.key)).peekable();
+        let mut past = past_values.values().flatten().peekable();
+        let merged = std::iter::from_fn(|| match (current.peek(), past.peek()) {
+            (Some(unchanged), Some(changed)) if unchanged.key < changed.key => current.next(),
+            (Some(_), None) => current.next(),
+            _ => past.next(),
         });
         let kvs = merged.take(limit.unwrap_or(usize::MAX)).cloned().collect();
         RangeResponse { kvs, count: self.keys.count(range) + existed - exist, revision: self.revision }

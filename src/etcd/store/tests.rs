@@ -13,11 +13,11 @@ impl Value for u64 {
 
 fn put(store: &mut Store<u64>, key: &str, value: u64) -> Revision {
     let op = Op::Put { key: key.into(), value, lease: None };
-    store.txn(&Txn::always(vec![op]), &mut Vec::new()).unwrap().revision
+    store.txn(&Txn::unconditional(vec![op]), &mut Vec::new()).unwrap().revision
 }
 
 fn delete(store: &mut Store<u64>, prefix: &str) -> TxnResponse<u64> {
-    store.txn(&Txn::always(vec![Op::Delete(KeyRange::prefix(prefix))]), &mut Vec::new()).unwrap()
+    store.txn(&Txn::unconditional(vec![Op::Delete(KeyRange::prefix(prefix))]), &mut Vec::new()).unwrap()
 }
 
 fn values(response: &RangeResponse<u64>) -> Vec<u64> {
@@ -54,11 +54,11 @@ fn one_transaction_makes_one_revision_however_much_it_writes() {
     let mut store = Store::new();
     let ops = (0..3).map(|n| Op::Put { key: format!("/{n}").into(), value: n, lease: None }).collect();
     let mut events = Vec::new();
-    let response = store.txn(&Txn::always(ops), &mut events).unwrap();
+    let response = store.txn(&Txn::unconditional(ops), &mut events).unwrap();
     assert_eq!(response.revision, Revision(2));
     assert!(events.iter().all(|event| event.revision == Revision(2)) && events.len() == 3);
     let twice = vec![Op::Put { key: "/1".into(), value: 1, lease: None }, Op::Delete(KeyRange::prefix("/"))];
-    assert_eq!(store.txn(&Txn::always(twice), &mut events), Err(EtcdError::DuplicateKey));
+    assert_eq!(store.txn(&Txn::unconditional(twice), &mut events), Err(EtcdError::DuplicateKey));
     assert_eq!(store.revision(), Revision(2));
 }
 
@@ -141,14 +141,14 @@ fn deleting_does_not_shrink_the_file_but_compacting_and_defragmenting_do() {
 fn with_the_alarm_on_only_reads_and_deletes_are_accepted() {
     let mut store = Store::new();
     let revision = put(&mut store, "/a", 1);
-    store.raise(Alarm { member: MemberId(8_630_161_756_594_109_333), kind: AlarmKind::NoSpace });
+    store.raise_alarm(Alarm { member: MemberId(8_630_161_756_594_109_333), kind: AlarmKind::NoSpace });
     let write = store.txn(&Txn::create("/b", 1, None), &mut Vec::new());
     assert_eq!(write.unwrap_err().to_string(), "etcdserver: mvcc: database space exceeded");
     assert!(store.range(&KeyRange::key("/a"), None, None).is_ok());
     assert!(store.txn(&Txn::delete("/a", revision), &mut Vec::new()).unwrap().succeeded);
     let alarms: Vec<_> = store.alarms().map(|alarm| alarm.to_string()).collect();
     assert_eq!(alarms, ["memberID:8630161756594109333 alarm:NOSPACE"]);
-    store.disarm();
+    store.disarm_alarms();
     assert!(store.txn(&Txn::create("/b", 1, None), &mut Vec::new()).is_ok());
 }
 
@@ -163,7 +163,7 @@ fn a_revoked_lease_takes_its_keys_with_it() {
         store.txn(&Txn::create(key, 1, Some(lease)), &mut Vec::new()).unwrap();
     }
     let moved = Op::Put { key: "/b".into(), value: 2, lease: Some(other) };
-    store.txn(&Txn::always(vec![moved]), &mut Vec::new()).unwrap();
+    store.txn(&Txn::unconditional(vec![moved]), &mut Vec::new()).unwrap();
     let mut events = Vec::new();
     store.revoke(lease, &mut events).unwrap();
     let gone: Vec<_> = events.iter().map(|event| &*event.key).collect();

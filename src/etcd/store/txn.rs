@@ -1,5 +1,5 @@
-//! A transaction: comparisons, what to do when all of them hold, what to do when one does not. It is the only way in
-//! which Kubernetes writes, and what its optimistic concurrency rests on.
+//! etcd transactions: comparisons with a success and a failure branch. Kubernetes makes every write with one, for optimistic
+//! concurrency.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -11,85 +11,68 @@ use super::lease::LeaseId;
 /// Operations that take effect together, at one revision, or not at all.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Txn<V> {
-    /// What must hold, all of it, for `success` to be done.
     pub compare: Vec<Compare>,
-    /// Done when every comparison holds.
+    /// Executed if every comparison holds.
     pub success: Vec<Op<V>>,
-    /// Done when one does not.
+    /// Executed otherwise.
     pub failure: Vec<Op<V>>,
 }
 
 /// A condition on one key. A key that does not exist has revision and version 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compare {
-    /// The key looked at.
     pub key: Key,
-    /// What must be true of it.
     pub condition: Condition,
 }
 
-/// What a comparison asks of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// It was last written in this revision; [`Revision::NONE`]: it does not exist.
+    /// The key was last written at this revision; [`Revision::NONE`] if it must not exist.
     ModRevision(Revision),
-    /// It was created in this revision; [`Revision::NONE`]: it does not exist.
+    /// The key was created at this revision; [`Revision::NONE`] if it must not exist.
     CreateRevision(Revision),
-    /// It has been written so many times since it was created.
+    /// The key has this version.
     Version(u64),
 }
 
 /// One operation of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Op<V> {
-    /// Stores a value.
     Put {
-        /// Under this key.
         key: Key,
-        /// What is stored.
         value: V,
-        /// The lease it dies with.
         lease: Option<LeaseId>,
     },
     /// Deletes every key of a range.
     Delete(KeyRange),
-    /// Reads a range, as it is at this place of the transaction.
+    /// Reads a range; sees the earlier operations of the transaction.
     Range {
-        /// The keys.
         range: KeyRange,
-        /// How many at most.
         limit: Option<usize>,
     },
 }
 
-/// What came of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TxnResponse<V> {
     /// The revision of the store after the transaction; the new `mod_revision` of what it wrote.
     pub revision: Revision,
     /// Whether every comparison held.
     pub succeeded: bool,
-    /// One for each operation that was done, in their order.
+    /// One per executed operation, in order.
     pub responses: Vec<OpResponse<V>>,
 }
 
-/// What came of one operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OpResponse<V> {
-    /// Of a put: the new value, and what stood there before.
     Put {
-        /// What now stands under the key.
         written: Arc<KeyValue<V>>,
-        /// What stood there.
         previous: Option<Arc<KeyValue<V>>>,
     },
-    /// Of a deletion: what was deleted.
+    /// The deleted entries.
     Delete(Vec<Arc<KeyValue<V>>>),
-    /// Of a read.
     Range(RangeResponse<V>),
 }
 
-/// What a read found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RangeResponse<V> {
     /// The entries in the order of their keys, at most as many as the limit.
@@ -101,7 +84,7 @@ pub struct RangeResponse<V> {
 }
 
 impl<V> RangeResponse<V> {
-    /// Whether the limit held some entries back.
+    /// Whether the limit truncated the result.
     #[must_use]
     pub fn more(&self) -> bool {
         self.count > self.kvs.len()
@@ -109,9 +92,8 @@ impl<V> RangeResponse<V> {
 }
 
 impl<V> Txn<V> {
-    /// Does `ops` whatever the store holds.
     #[must_use]
-    pub fn always(ops: Vec<Op<V>>) -> Self {
+    pub fn unconditional(ops: Vec<Op<V>>) -> Self {
         Self { compare: Vec::new(), success: ops, failure: Vec::new() }
     }
 
@@ -143,13 +125,13 @@ impl<V> Txn<V> {
 
     /// Whether either branch writes a value; such transactions are refused while the NOSPACE alarm is on.
     #[must_use]
-    pub fn puts(&self) -> bool {
+    pub fn has_put(&self) -> bool {
         self.success.iter().chain(&self.failure).any(|op| matches!(op, Op::Put { .. }))
     }
 
     /// Whether one branch puts a key twice, or puts a key that it also deletes.
-    pub(super) fn repeats_a_key(&self) -> bool {
-        [&self.success, &self.failure].into_iter().any(|ops| ops.len() > 1 && branch_repeats_a_key(ops))
+    pub(super) fn has_duplicate_key(&self) -> bool {
+        [&self.success, &self.failure].into_iter().any(|ops| ops.len() > 1 && branch_has_duplicate_key(ops))
     }
 }
 
@@ -166,7 +148,7 @@ impl<V: Value> Txn<V> {
     }
 }
 
-fn branch_repeats_a_key<V>(ops: &[Op<V>]) -> bool {
+fn branch_has_duplicate_key<V>(ops: &[Op<V>]) -> bool {
     let mut keys = BTreeSet::new();
     let repeated = ops.iter().any(|op| matches!(op, Op::Put { key, .. } if !keys.insert(key)));
     repeated || ops.iter().any(|op| matches!(op, Op::Delete(range) if keys.iter().any(|key| range.contains(key))))

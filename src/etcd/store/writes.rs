@@ -13,15 +13,15 @@ use crate::error::EtcdError;
 use podlab_engine::SimDuration;
 
 impl<V: Value> Store<V> {
-    /// Does a transaction, and adds what it changed to `events`.
+    /// Executes a transaction and appends its changes to `events`.
     ///
     /// # Errors
-    /// See [`EtcdError`]: the transaction then changed nothing.
+    /// A transaction that fails changes nothing.
     pub fn txn(&mut self, txn: &Txn<V>, events: &mut Vec<Event<V>>) -> Result<TxnResponse<V>, EtcdError> {
-        if self.is_read_only() && txn.puts() {
+        if self.is_read_only() && txn.has_put() {
             return Err(EtcdError::NoSpace);
         }
-        if txn.repeats_a_key() {
+        if txn.has_duplicate_key() {
             return Err(EtcdError::DuplicateKey);
         }
         let succeeded = txn.compare.iter().all(|compare| self.holds(compare));
@@ -31,12 +31,12 @@ impl<V: Value> Store<V> {
             return Err(EtcdError::LeaseNotFound);
         }
         let first = events.len();
-        let responses = ops.iter().map(|op| self.perform(op, events)).collect();
-        self.advance(&events[first..]);
+        let responses = ops.iter().map(|op| self.execute(op, events)).collect();
+        self.commit_revision(&events[first..]);
         Ok(TxnResponse { revision: self.revision, succeeded, responses })
     }
 
-    /// Forgets what happened before `revision`.
+    /// Discards the history before `revision`.
     ///
     /// # Errors
     /// [`EtcdError::Compacted`] or [`EtcdError::FutureRevision`] when that cannot be done.
@@ -72,17 +72,16 @@ impl<V: Value> Store<V> {
         for key in &lease.keys {
             self.delete(key, events);
         }
-        self.advance(&events[first..]);
+        self.commit_revision(&events[first..]);
         Ok(())
     }
 
-    /// Raises an alarm.
-    pub fn raise(&mut self, alarm: Alarm) {
+    pub fn raise_alarm(&mut self, alarm: Alarm) {
         self.alarms.insert(alarm);
     }
 
     /// Disarms every alarm, as `etcdctl alarm disarm` does.
-    pub fn disarm(&mut self) {
+    pub fn disarm_alarms(&mut self) {
         self.alarms.clear();
     }
 
@@ -97,14 +96,14 @@ impl<V: Value> Store<V> {
         }
     }
 
-    fn perform(&mut self, op: &Op<V>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
+    fn execute(&mut self, op: &Op<V>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
         match op {
             Op::Put { key, value, lease } => self.put(key, value.clone(), *lease, events),
             Op::Delete(range) => {
                 let keys: Vec<Key> = self.keys.range(range).map(|entry| entry.key.clone()).collect();
                 OpResponse::Delete(keys.iter().filter_map(|key| self.delete(key, events)).collect())
             }
-            Op::Range { range, limit } => OpResponse::Range(self.range_now(range, *limit)),
+            Op::Range { range, limit } => OpResponse::Range(self.range_latest(range, *limit)),
         }
     }
 
@@ -132,8 +131,8 @@ impl<V: Value> Store<V> {
         Some(previous)
     }
 
-    /// Makes the next revision of `changes`, if there are any.
-    fn advance(&mut self, changes: &[Event<V>]) {
+    /// Increments the revision and records `changes`, unless there are none.
+    fn commit_revision(&mut self, changes: &[Event<V>]) {
         if !changes.is_empty() {
             self.revision = self.revision.next();
             changes.iter().for_each(|event| self.history.push(event.clone()));

@@ -1,8 +1,8 @@
-//! Help texts, in short.
+//! Abridged `--help` output.
 
 use super::{Command, all, children, find, groups};
 
-/// What `kubectl` alone says.
+/// The output of `kubectl` without arguments.
 pub(super) fn overview() -> String {
     let mut text = "kubectl controls the Kubernetes cluster manager.\n\nCommands:\n".to_owned();
     for command in all().filter(|command| !command.path.contains(' ')) {
@@ -18,7 +18,7 @@ pub(super) fn overview() -> String {
 }
 
 /// The help of a command, or of a group of commands.
-pub(super) fn of(path: &str) -> String {
+pub(super) fn for_path(path: &str) -> String {
     if path.is_empty() {
         return overview();
     }
@@ -26,7 +26,7 @@ pub(super) fn of(path: &str) -> String {
     if let Some((command, depth)) = find(&words)
         && depth == words.len()
     {
-        return of_command(command);
+        return for_command(command);
     }
     let prefix = format!("{path} ");
     let mut text = "Available Commands:\n".to_owned();
@@ -37,8 +37,7 @@ pub(super) fn of(path: &str) -> String {
     text
 }
 
-/// The help of one command.
-pub(super) fn of_command(command: &Command) -> String {
+pub(super) fn for_command(command: &Command) -> String {
     let mut text = format!("{}.\n", command.short);
     if children(command.path).next().is_some() {
         text.push_str("\nAvailable Commands:\n");

@@ -1,6 +1,6 @@
-//! The table of commands, and the way from a line to one of them.
+//! The command table, and dispatch of a command line.
 //!
-//! Source: `kubectl/pkg/cmd/cmd.go`; unknown commands are told as cobra tells them.
+//! Source: `kubectl/pkg/cmd/cmd.go`; unknown commands are reported as cobra reports them.
 
 use podlab_apiserver::User;
 use podlab_model::suggest::edit_distance;
@@ -10,23 +10,21 @@ use super::flags::Flags;
 use super::session::Session;
 use super::words;
 
-mod creating;
+mod create_table;
 mod help;
 mod table;
 
-/// A command.
 pub struct Command {
-    /// Its words: `get`, `rollout status`.
+    /// For example `get` or `rollout status`.
     pub path: &'static str,
-    /// Other words for the last of them.
+    /// Aliases of the last word of the path.
     pub aliases: &'static [&'static str],
-    /// What it does, in one line.
+    /// One-line description.
     pub short: &'static str,
-    /// What may follow its words.
+    /// Synopsis of the arguments.
     pub usage: &'static str,
-    /// Its flags, as [`Flags`] reads them.
+    /// Flag declarations, in the syntax of [`Flags`].
     pub flags: &'static [&'static str],
-    /// Does it.
     pub run: fn(&mut Session<'_>, &Flags) -> Result<(), Failure>,
 }
 
@@ -39,17 +37,17 @@ macro_rules! command {
 
 use command;
 
-/// Every command that does something, in the order of `kubectl --help`.
+/// All runnable commands, in the order of `kubectl --help`.
 pub fn all() -> impl Iterator<Item = &'static Command> {
-    creating::COMMANDS.iter().chain(table::COMMANDS)
+    create_table::COMMANDS.iter().chain(table::COMMANDS)
 }
 
 /// Commands of kubectl that podlab does not have.
 const NOT_MODELLED: &[&str] =
     &["alpha", "certificate", "completion", "kuberc", "kustomize", "options", "plugin", "proxy"];
 
-/// Flags that may stand before a command and take a value of their own.
-const LEADING: [&str; 14] = [
+/// Flags that take a value and may precede the command.
+const LEADING_VALUE_FLAGS: [&str; 14] = [
     "-n",
     "--namespace",
     "-s",
@@ -67,39 +65,36 @@ const LEADING: [&str; 14] = [
 ];
 
 /// Runs the command that `line` names.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(line: &str, session: &mut Session<'_>) -> Result<(), Failure> {
     let words = words::split(line)?;
-    let (path, rest) = leading_words(&words);
+    let (path, rest) = split_command_path(&words);
     let Some(first) = path.first() else {
         session.out(&help::overview());
         return Ok(());
     };
     if first == "help" {
-        session.out(&help::of(&path[1..].join(" ")));
+        session.out(&help::for_path(&path[1..].join(" ")));
         return Ok(());
     }
     if NOT_MODELLED.contains(&first.as_str()) {
         return Err(Failure::not_modelled(&format!("kubectl {first}")));
     }
-    let Some((command, depth)) = find(&path) else { return unknown(session, &path) };
+    let Some((command, depth)) = find(&path) else { return report_unknown_command(session, &path) };
     let words: Vec<String> = path[depth..].iter().cloned().chain(rest).collect();
     let flags = Flags::parse(command.path, command.flags, &words)?;
-    if flags.yes("help") {
-        session.out(&help::of_command(command));
+    if flags.is_true("help") {
+        session.out(&help::for_command(command));
         return Ok(());
     }
     for flag in ["token", "user", "cluster", "kubeconfig"] {
-        // A command may have a flag of its own under that name: the user of a binding.
+        // A command may declare a flag of the same name, such as `create rolebinding --user`.
         let is_own = command.flags.iter().any(|own| own.ends_with(&format!("+{flag}")));
         if flags.has(flag) && !is_own {
             return Err(Failure::not_modelled(&format!("--{flag}")));
         }
     }
     if let Some(context) = flags.text("context").filter(|context| **context != *session.defaults().context) {
-        return Err(Failure::text_of(format!("context {context:?} does not exist")));
+        return Err(Failure::client(format!("context {context:?} does not exist")));
     }
     impersonate(session, &flags)?;
     if let Some(namespace) = flags.text("namespace") {
@@ -115,20 +110,20 @@ fn impersonate(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
     let uid = flags.text_or_empty("as-uid");
     let user = User { name: name.into(), groups, uid: uid.into(), ..User::default() };
     if name.is_empty() && user != User::default() {
-        return Err(Failure::text_of("requesting uid, groups or user-extra for  without impersonating a user"));
+        return Err(Failure::client("requesting uid, groups or user-extra for  without impersonating a user"));
     }
     session.set_impersonated(user);
     Ok(())
 }
 
-/// The words up to the first flag that stands behind the command, and all that follows, leading flags included.
-fn leading_words(words: &[String]) -> (Vec<String>, Vec<String>) {
+/// Splits into the words before the command's first flag, and the rest, which includes flags that precede the command.
+fn split_command_path(words: &[String]) -> (Vec<String>, Vec<String>) {
     let (mut path, mut flags) = (Vec::new(), Vec::new());
     let mut words = words.iter();
     while let Some(word) = words.next() {
         if word.starts_with('-') && path.is_empty() {
             flags.push(word.clone());
-            if LEADING.contains(&word.as_str()) {
+            if LEADING_VALUE_FLAGS.contains(&word.as_str()) {
                 flags.extend(words.next().cloned());
             }
         } else if word.starts_with('-') {
@@ -157,15 +152,14 @@ fn find(words: &[String]) -> Option<(&'static Command, usize)> {
     Some((longest, longest.path.split(' ').count()))
 }
 
-/// What is said of a word that is no command.
-fn unknown(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
+fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
     let first = &path[0];
     let group = |depth: usize| path[..depth.min(path.len())].join(" ");
     for depth in [2, 1] {
         let words = group(depth);
         let is_group = all().any(|command| command.path.starts_with(&format!("{words} ")));
         if is_group && path.len() == depth {
-            session.out(&help::of(&words));
+            session.out(&help::for_path(&words));
             return Err(Failure::Exit(1));
         }
         if is_group && path.len() > depth {
@@ -182,7 +176,7 @@ fn unknown(session: &mut Session<'_>, path: &[String]) -> Result<(), Failure> {
     Err(Failure::Plain(text))
 }
 
-/// Commands at most two letters away, or beginning with what was typed (cobra's `SuggestionsFor`).
+/// Commands within edit distance 2, or with `typed` as a prefix (cobra's `SuggestionsFor`).
 fn suggestions(typed: &str) -> Vec<&'static str> {
     let lower = typed.to_lowercase();
     let near = |name: &&str| edit_distance(&lower, name) <= 2 || name.starts_with(&lower);
@@ -200,12 +194,12 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     names.into_iter()
 }
 
-/// First words that are no commands themselves.
+/// Top-level commands that only group subcommands.
 fn groups() -> impl Iterator<Item = &'static str> {
     names().filter(|name| !NOT_MODELLED.contains(name) && !all().any(|command| command.path == *name))
 }
 
-/// The words that may follow the words of `group`.
+/// The subcommands of `group`.
 pub fn children(group: &str) -> impl Iterator<Item = &'static str> {
     let prefix = format!("{group} ");
     let next = |command: &'static Command| command.path.strip_prefix(&prefix).and_then(|rest| rest.split(' ').next());

@@ -1,4 +1,4 @@
-//! All other commands.
+//! The command table, except for `kubectl create`.
 
 use super::{Command, command};
 use crate::verbs::{

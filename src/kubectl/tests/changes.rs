@@ -1,4 +1,4 @@
-//! Changes, deletions, edits, drained nodes, watches: typed and answered.
+//! Tests of commands that update, delete, edit, drain and watch.
 
 use super::console::Console;
 use super::transcripts::{CONFIG_MAPS, WEB};
@@ -7,7 +7,7 @@ use super::transcripts::{CONFIG_MAPS, WEB};
 fn the_selector_of_a_service_is_replaced_as_a_whole() {
     let mut console = Console::new();
     console.run("create service clusterip shop --tcp=80:8080");
-    for (line, said) in [
+    for (line, output) in [
         ("set selector service shop app=shop,color=blue", "service/shop selector updated\n"),
         ("get service shop -o jsonpath={.spec.selector}", "{\"app\":\"shop\",\"color\":\"blue\"}"),
         ("set selector svc/shop role=web", "service/shop selector updated\n"),
@@ -18,7 +18,7 @@ fn the_selector_of_a_service_is_replaced_as_a_whole() {
             "error: operator \"NotIn\" cannot be converted into the old label selector format\n[exit 1]\n",
         ),
     ] {
-        assert_eq!(console.run(line), said, "kubectl {line}");
+        assert_eq!(console.run(line), output, "kubectl {line}");
     }
     console.run("create deployment web --image=nginx:1.26");
     let refused = console.run("set selector deploy/web app=web");
@@ -26,10 +26,10 @@ fn the_selector_of_a_service_is_replaced_as_a_whole() {
 }
 
 #[test]
-fn changes_are_told_as_they_are_made() {
+fn mutating_commands_report_their_result() {
     let mut console = Console::new();
     console.run("create deployment web --image=nginx:1.26");
-    for (line, said) in [
+    for (line, output) in [
         ("scale deploy/web --replicas=5", "deployment.apps/web scaled\n"),
         ("scale deploy/web --replicas=6 --current-replicas=9", "error: Expected replicas to be 9, was 5\n[exit 1]\n"),
         ("set image deploy/web nginx=nginx:1.28", "deployment.apps/web image updated\n"),
@@ -78,7 +78,7 @@ fn changes_are_told_as_they_are_made() {
             "The request is invalid: the server rejected our request due to an error in our request\n[exit 1]\n",
         ),
     ] {
-        assert_eq!(console.run(line), said, "{line}");
+        assert_eq!(console.run(line), output, "{line}");
     }
 }
 
@@ -129,12 +129,12 @@ fn edit_sends_what_a_person_changed() {
 }
 
 #[test]
-fn nodes_are_closed_tainted_and_drained() {
+fn nodes_are_cordoned_tainted_and_drained() {
     let mut console = Console::new();
     console.pipe("create -f -", "apiVersion: v1\nkind: Node\nmetadata: {name: node-2}\n");
-    let nowhere = "apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {nodeName: node-2, containers: [{name: a, image: a}]}\n";
-    console.pipe("create -f -", nowhere);
-    for (line, said) in [
+    let bare_pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {nodeName: node-2, containers: [{name: a, image: a}]}\n";
+    console.pipe("create -f -", bare_pod);
+    for (line, output) in [
         ("cordon node-2", "node/node-2 cordoned\n"),
         ("cordon node-2", "node/node-2 already cordoned\n"),
         ("uncordon node-2", "node/node-2 uncordoned\n"),
@@ -173,7 +173,7 @@ fn nodes_are_closed_tainted_and_drained() {
         ),
         ("drain node-2", "node/node-2 already cordoned\nnode/node-2 drained\n"),
     ] {
-        assert_eq!(console.run(line), said, "{line}");
+        assert_eq!(console.run(line), output, "{line}");
     }
 }
 
@@ -265,7 +265,7 @@ fn kubectl_explains_itself_and_the_cluster() {
 }
 
 #[test]
-fn events_are_described_of_one_object_and_of_others_when_asked() {
+fn describe_shows_events_for_one_named_object_or_on_request() {
     let mut console = Console::new();
     console.pipe("apply -f -", WEB);
     console.pipe("apply -f -", &WEB.replace("name: web,", "name: web-2,"));
@@ -273,7 +273,7 @@ fn events_are_described_of_one_object_and_of_others_when_asked() {
         ("describe pod web", 1),
         ("describe pods", 0),
         ("describe pods --show-events", 2),
-        // One Pod alone begins like this, but it was not named.
+        // The prefix matches a single Pod, but is not its exact name.
         ("describe pod web-", 0),
         ("describe pod web- --show-events", 1),
     ] {
@@ -293,20 +293,20 @@ fn server_side_apply_keeps_managers_apart() {
     };
     console.files.insert("one.yaml".into(), manifest(1).into());
     console.files.insert("two.yaml".into(), manifest(2).into());
-    let said = console.run("apply --server-side --field-manager=team-a -f one.yaml");
-    assert_eq!(said, "deployment.apps/shared serverside-applied\n");
-    let said = console.run("apply --server-side --field-manager=team-b -f two.yaml");
+    let output = console.run("apply --server-side --field-manager=team-a -f one.yaml");
+    assert_eq!(output, "deployment.apps/shared serverside-applied\n");
+    let output = console.run("apply --server-side --field-manager=team-b -f two.yaml");
     assert!(
-        said.starts_with(
+        output.starts_with(
             "error: Apply failed with 1 conflict: conflict with \"team-a\": .spec.replicas\nPlease review"
         ),
-        "{said}"
+        "{output}"
     );
-    let said = console.run("apply --server-side --field-manager=team-b --force-conflicts -f two.yaml");
-    assert_eq!(said, "deployment.apps/shared serverside-applied\n");
+    let output = console.run("apply --server-side --field-manager=team-b --force-conflicts -f two.yaml");
+    assert_eq!(output, "deployment.apps/shared serverside-applied\n");
     let path = "{range .metadata.managedFields[*]}{.manager} {.operation}{\"\\n\"}{end}";
-    let said = console.run(&format!("get deploy shared --show-managed-fields -o jsonpath='{path}'"));
-    assert_eq!(said, "team-a Apply\nteam-b Apply\n");
+    let output = console.run(&format!("get deploy shared --show-managed-fields -o jsonpath='{path}'"));
+    assert_eq!(output, "team-a Apply\nteam-b Apply\n");
     assert_eq!(console.run(&format!("get deploy shared -o jsonpath='{path}'")), "");
 }
 
@@ -340,11 +340,11 @@ fn diff_shows_what_apply_would_change() {
     console.run("apply --server-side -f one.yaml");
     assert_eq!(console.run("diff --server-side -f one.yaml"), "");
     for line in ["diff --server-side -f two.yaml", "diff -f two.yaml"] {
-        let said = console.run(line);
+        let output = console.run(line);
         let name = "v1.ConfigMap.default.conf";
         let head = format!("diff -u -N /tmp/LIVE-1000000001/{name} /tmp/MERGED-1000000002/{name}\n--- /tmp/LIVE-");
-        assert!(said.starts_with(&head), "{said}");
-        assert!(said.contains("\n data:\n-  a: \"1\"\n+  a: \"2\"\n kind: ConfigMap\n"), "{said}");
-        assert!(said.ends_with("[exit 1]\n"), "{said}");
+        assert!(output.starts_with(&head), "{output}");
+        assert!(output.contains("\n data:\n-  a: \"1\"\n+  a: \"2\"\n kind: ConfigMap\n"), "{output}");
+        assert!(output.ends_with("[exit 1]\n"), "{output}");
     }
 }

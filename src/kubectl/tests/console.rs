@@ -1,4 +1,4 @@
-//! A terminal joined to an API server of its own.
+//! Test harness that runs kubectl against a standalone API server.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -7,8 +7,7 @@ use crate::{Defaults, Invocation, Reply, Step, Workspace};
 use podlab_apiserver::{CallId, Standalone};
 use podlab_engine::{SimDuration, SimTime};
 
-/// No command of a test runs longer.
-const PATIENCE: SimDuration = SimDuration::from_secs(3600);
+const COMMAND_TIMEOUT: SimDuration = SimDuration::from_secs(3600);
 
 /// What a command printed, and its exit code; `None` while it runs.
 pub(super) type Printed = (String, Option<i32>);
@@ -26,7 +25,7 @@ impl Console {
         Self { server, files: BTreeMap::new(), editor: VecDeque::new(), namespace: "default".into() }
     }
 
-    /// Output and, behind it, the exit code if it is not 0.
+    /// Returns the output, followed by the exit code if it is not 0.
     pub(super) fn run(&mut self, line: &str) -> String {
         let (text, code) = self.run_with(line, None);
         match code {
@@ -36,7 +35,7 @@ impl Console {
         }
     }
 
-    /// The same with a manifest on standard input.
+    /// Like `run`, with `stdin` as standard input.
     pub(super) fn pipe(&mut self, line: &str, stdin: &str) -> String {
         let (text, code) = self.run_with(line, Some(stdin));
         if code == Some(0) { text } else { format!("{text}[exit {}]\n", code.unwrap_or(-1)) }
@@ -45,19 +44,19 @@ impl Console {
     pub(super) fn run_with(&mut self, line: &str, stdin: Option<&str>) -> Printed {
         let workspace = Workspace { files: self.files.clone(), stdin: stdin.map(Arc::from), has_terminal: false };
         let defaults = Defaults { namespace: Arc::clone(&self.namespace), ..Defaults::admin() };
-        let mut program = Invocation::new(line, workspace, defaults);
-        let mut tickets: BTreeMap<CallId, u64> = BTreeMap::new();
+        let mut invocation = Invocation::new(line, workspace, defaults);
+        let mut call_ids: BTreeMap<CallId, u64> = BTreeMap::new();
         let mut timers: BTreeMap<(SimTime, u64), u64> = BTreeMap::new();
         let mut printed: Printed = (String::new(), None);
         let mut replies: VecDeque<Reply> = VecDeque::new();
-        let end = self.server.now() + PATIENCE;
-        let mut steps = program.start(self.server.now());
+        let end = self.server.now() + COMMAND_TIMEOUT;
+        let mut steps = invocation.start(self.server.now());
         loop {
             for step in steps {
-                self.take(step, &mut tickets, &mut timers, &mut printed, &mut replies);
+                self.perform_step(step, &mut call_ids, &mut timers, &mut printed, &mut replies);
             }
-            for (ticket, events) in self.server.take_watched() {
-                replies.extend(tickets.get(&ticket).map(|id| Reply::Watch { id: *id, events }));
+            for (call_id, events) in self.server.take_watched() {
+                replies.extend(call_ids.get(&call_id).map(|id| Reply::Watch { id: *id, events }));
             }
             if printed.1.is_some() || self.server.now() > end {
                 return printed;
@@ -70,14 +69,14 @@ impl Console {
                     Reply::Timer { id }
                 }
             };
-            steps = program.on(reply, self.server.now());
+            steps = invocation.on(reply, self.server.now());
         }
     }
 
-    fn take(
+    fn perform_step(
         &mut self,
         step: Step,
-        tickets: &mut BTreeMap<CallId, u64>,
+        call_ids: &mut BTreeMap<CallId, u64>,
         timers: &mut BTreeMap<(SimTime, u64), u64>,
         printed: &mut Printed,
         replies: &mut VecDeque<Reply>,
@@ -96,8 +95,8 @@ impl Console {
                 timers.insert((self.server.now() + after, id), id);
             }
             Step::Request { id, request } => {
-                let (ticket, outcome) = self.server.call_as("kubectl", *request);
-                tickets.insert(ticket, id);
+                let (call_id, outcome) = self.server.call_as("kubectl", *request);
+                call_ids.insert(call_id, id);
                 replies.push_back(Reply::Response { id, outcome });
             }
         }

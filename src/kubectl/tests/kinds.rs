@@ -1,4 +1,4 @@
-//! Kinds that definitions declare, and kinds that are made in a few words.
+//! Tests of custom resources and of `kubectl create` subcommands.
 
 use super::console::Console;
 
@@ -25,7 +25,7 @@ fn gadget(size: u8) -> String {
 }
 
 #[test]
-fn custom_resources_are_told_of_as_their_definition_says() {
+fn custom_resources_follow_their_definition() {
     let mut console = Console::new();
     console.files.insert("crd.yaml".into(), DEFINITION.into());
     console.files.insert("one.yaml".into(), gadget(3).into());
@@ -49,9 +49,9 @@ fn custom_resources_are_told_of_as_their_definition_says() {
 }
 
 #[test]
-fn roles_budgets_and_ingresses_are_made_in_a_few_words() {
+fn create_generates_roles_budgets_and_ingresses() {
     let mut console = Console::new();
-    for (line, told) in [
+    for (line, expected) in [
         (
             "create role r --verb=get,list --resource=pods,deployments.apps/scale",
             "role.rbac.authorization.k8s.io/r created\n",
@@ -73,7 +73,7 @@ fn roles_budgets_and_ingresses_are_made_in_a_few_words() {
         ),
         ("autoscale deployment web --min=2 --max=5 --cpu=60%", "horizontalpodautoscaler.autoscaling/web autoscaled\n"),
     ] {
-        assert_eq!(console.run(line), told, "{line}");
+        assert_eq!(console.run(line), expected, "{line}");
     }
     assert!(console.run("get role r -o jsonpath='{.rules[1].resources}'").contains("deployments/scale"));
 }

@@ -1,4 +1,4 @@
-//! Command lines in, text out: against an API server that answers at once.
+//! Tests that run command lines against a standalone API server and compare the output.
 
 mod auth;
 mod changes;

@@ -1,4 +1,4 @@
-//! Whatever is typed, kubectl answers.
+//! Property tests: no input makes kubectl or its completion panic.
 
 use proptest::prelude::*;
 

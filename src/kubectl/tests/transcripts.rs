@@ -1,4 +1,4 @@
-//! Transcripts, most of them recorded from the real client.
+//! Transcript tests; most of the expected output was recorded from the real kubectl.
 
 use super::console::Console;
 
@@ -26,7 +26,7 @@ spec: {containers: [{name: web, image: 'nginx:1.27'}]}
 ";
 
 #[test]
-fn get_in_all_its_shapes() {
+fn get_supports_every_output_format() {
     let mut console = Console::new();
     assert_eq!(
         console.pipe("apply -f -", CONFIG_MAPS),
@@ -102,9 +102,9 @@ fn get_in_all_its_shapes() {
 }
 
 #[test]
-fn refusals_are_the_real_ones() {
+fn errors_match_the_real_kubectl() {
     let mut console = Console::new();
-    for (line, said) in [
+    for (line, expected) in [
         ("get pod nobody", "Error from server (NotFound): pods \"nobody\" not found\n[exit 1]\n"),
         (
             "get deploy,svc nobody",
@@ -146,12 +146,12 @@ fn refusals_are_the_real_ones() {
         ),
         ("get pods -n nowhere", "No resources found in nowhere namespace.\n"),
     ] {
-        assert_eq!(console.run(line), said, "{line}");
+        assert_eq!(console.run(line), expected, "{line}");
     }
 }
 
 #[test]
-fn apply_brings_three_sides_together() {
+fn apply_does_a_three_way_merge() {
     let mut console = Console::new();
     let map = |rest: &str| format!("apiVersion: v1\nkind: ConfigMap\nmetadata: {{name: conf{rest}\n");
     let first = map(", labels: {tier: a}}\ndata: {one: '1', two: '2'}");
@@ -177,9 +177,9 @@ fn apply_brings_three_sides_together() {
 }
 
 #[test]
-fn manifests_are_refused_in_kubectls_words() {
+fn manifest_errors_match_the_real_kubectl() {
     let mut console = Console::new();
-    for (manifest, said) in [
+    for (manifest, expected) in [
         (
             "apiVersion: v1\nkind: Pood\nmetadata: {name: x}\n",
             "error: resource mapping not found for name: \"x\" namespace: \"\" from \"STDIN\": no matches for kind \"Pood\" in version \
@@ -201,7 +201,7 @@ fn manifests_are_refused_in_kubectls_words() {
              decoding error: unknown field \"spec.containers[0].imagePulPolicy\", unknown field \"spec.contaners\"\n[exit 1]\n",
         ),
     ] {
-        assert_eq!(console.pipe("apply -f -", manifest), said);
+        assert_eq!(console.pipe("apply -f -", manifest), expected);
     }
 }
 
@@ -265,7 +265,7 @@ fn create_knows_the_commonest_kinds() {
     service/x
     pod/x
     "#);
-    for (line, said) in [
+    for (line, expected) in [
         ("create configmap one --from-literal=a=b", "configmap/one created\n"),
         (
             "create configmap one --from-literal=a=b",
@@ -290,6 +290,6 @@ fn create_knows_the_commonest_kinds() {
             "Error from server (AlreadyExists): services \"web\" already exists\n[exit 1]\n",
         ),
     ] {
-        assert_eq!(console.run(line), said, "{line}");
+        assert_eq!(console.run(line), expected, "{line}");
     }
 }

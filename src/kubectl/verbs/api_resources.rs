@@ -17,35 +17,33 @@ pub const FLAGS: &[&str] =
 /// Flags of `api-versions`.
 pub const VERSION_FLAGS: &[&str] = &[];
 
-/// What can be done with every kind that podlab serves.
+/// The verbs listed for every kind.
 const VERBS: [&str; 8] = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 
 /// `kubectl api-resources`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if let Some(word) = flags.args.first() {
-        return Err(Failure::usage("api-resources", &format!("unexpected arguments: [{word}]")));
+    if let Some(arg) = flags.args.first() {
+        return Err(Failure::usage("api-resources", &format!("unexpected arguments: [{arg}]")));
     }
     let output = flags.text("output").unwrap_or_default();
     if !matches!(output, "" | "wide" | "name") {
-        let said = format!("unexpected -o output mode: {output}. We only support '-o name' or '-o wide'");
-        return Err(Failure::text_of(said));
+        let message = format!("unexpected -o output mode: {output}. We only support '-o name' or '-o wide'");
+        return Err(Failure::client(message));
     }
-    let mut kinds: Vec<Served> = Kind::all().flat_map(served).filter(|served| is_wanted(flags, served)).collect();
+    let mut kinds: Vec<ApiResource> =
+        Kind::all().flat_map(api_resources_of).filter(|served| matches_filters(flags, served)).collect();
     match flags.text("sort-by") {
         None | Some("") => kinds.sort_by_key(|served| (served.group, served.info.plural)),
         Some("name") => kinds.sort_by_key(|served| served.info.plural),
         Some("kind") => kinds.sort_by_key(|served| served.info.name),
-        Some(_) => return Err(Failure::text_of("--sort-by accepts only name or kind")),
+        Some(_) => return Err(Failure::client("--sort-by accepts only name or kind")),
     }
     if output == "name" {
         kinds.iter().for_each(|served| session.line(&served.group_resource()));
         return Ok(());
     }
     let mut rows: Vec<Vec<String>> = Vec::new();
-    if !flags.yes("no-headers") {
+    if !flags.is_true("no-headers") {
         let wide = (output == "wide").then_some(["VERBS", "CATEGORIES"]).into_iter().flatten();
         let headers = ["NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND"].into_iter().chain(wide);
         rows.push(headers.map(str::to_owned).collect());
@@ -69,13 +67,13 @@ pub fn resources(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure
 }
 
 /// A kind under one of its groups.
-struct Served {
+struct ApiResource {
     info: &'static KindInfo,
     group: &'static str,
     version: &'static str,
 }
 
-impl Served {
+impl ApiResource {
     fn api_version(&self) -> String {
         if self.group.is_empty() { self.version.to_owned() } else { format!("{}/{}", self.group, self.version) }
     }
@@ -86,13 +84,13 @@ impl Served {
     }
 }
 
-/// A kind in each of its groups, in the version that the group prefers.
-fn served(kind: Kind) -> Vec<Served> {
+/// One entry per group that serves the kind, in the group's preferred version.
+fn api_resources_of(kind: Kind) -> Vec<ApiResource> {
     let info = kind.info();
-    let mut groups: Vec<Served> = Vec::new();
+    let mut groups: Vec<ApiResource> = Vec::new();
     for (group, version) in info.served() {
         if groups.iter().all(|known| known.group != group) {
-            groups.push(Served { info, group, version });
+            groups.push(ApiResource { info, group, version });
         }
     }
     groups
@@ -105,22 +103,19 @@ fn versions_of(kind: Kind) -> impl Iterator<Item = String> {
     })
 }
 
-fn is_wanted(flags: &Flags, served: &Served) -> bool {
+fn matches_filters(flags: &Flags, served: &ApiResource) -> bool {
     let info = served.info;
     let group = flags.text("api-group").is_none_or(|group| group == served.group);
-    let scope = !flags.has("namespaced") || flags.yes("namespaced") == (info.scope == Scope::Namespaced);
+    let scope = !flags.has("namespaced") || flags.is_true("namespaced") == (info.scope == Scope::Namespaced);
     let verbs = flags.list("verbs").iter().all(|verb| VERBS.contains(verb));
     let categories = flags.list("categories").iter().all(|category| info.categories.contains(category));
     group && scope && verbs && categories
 }
 
 /// `kubectl api-versions`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn versions(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if let Some(word) = flags.args.first() {
-        return Err(Failure::usage("api-versions", &format!("unexpected arguments: [{word}]")));
+    if let Some(arg) = flags.args.first() {
+        return Err(Failure::usage("api-versions", &format!("unexpected arguments: [{arg}]")));
     }
     let versions: BTreeSet<String> = Kind::all().flat_map(versions_of).collect();
     versions.iter().for_each(|version| session.line(version));

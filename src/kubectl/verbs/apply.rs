@@ -1,4 +1,4 @@
-//! `kubectl apply`: the manifest, the object, and what was applied last, brought together on the client's side.
+//! Client-side `kubectl apply`: a three-way merge of the manifest, the live object and the last-applied configuration.
 //!
 //! Source: `kubectl/pkg/cmd/apply/{apply,patcher}.go`, `kubectl/pkg/util/apply.go`.
 
@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::manifests::{self, Manifest};
 use crate::output::{self, DryRun, Format};
-use crate::session::{Session, object_of};
+use crate::session::{Session, into_object};
 use podlab_apiserver::{Body, FieldValidation, PatchType, Reason, Verb};
 use podlab_model::patch::{Schema, apply_strategic, merge_three_way, three_way};
 use podlab_model::{Kind, Meta, Object, ObjectKey, json_text};
@@ -16,12 +16,10 @@ use podlab_printers::manifest as printed;
 
 use super::server_side_apply;
 
-/// Where apply keeps what it applied.
 pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
-/// How often a patch is tried again after a conflict.
-const TRIES: usize = 5;
+/// A patch is retried only after a conflict.
+const MAX_PATCH_ATTEMPTS: usize = 5;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -45,79 +43,74 @@ pub const FLAGS: &[&str] = &[
     "#grace-period",
 ];
 
-/// How the objects of one run are applied.
-struct Manner {
+struct ApplyOptions {
     format: Format,
     dry_run: DryRun,
     validation: FieldValidation,
     field_manager: String,
-    /// Whether it says that it never applied the object before.
-    warns: bool,
+    /// Whether to warn when the last-applied annotation is missing.
+    warn_if_never_applied: bool,
 }
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if let Some(word) = flags.args.first() {
-        return Err(Failure::usage("apply", &format!("Unexpected args: [{word}]")));
+    if let Some(arg) = flags.args.first() {
+        return Err(Failure::usage("apply", &format!("Unexpected args: [{arg}]")));
     }
-    if !manifests::are_named(flags) {
-        return Err(Failure::text_of("must specify one of -f and -k"));
+    if !manifests::has_file_flags(flags) {
+        return Err(Failure::client("must specify one of -f and -k"));
     }
-    if flags.yes("prune") {
+    if flags.is_true("prune") {
         return Err(Failure::not_modelled("apply --prune"));
     }
-    server_side_apply::check_flags(flags)?;
-    if flags.yes("server-side") {
+    server_side_apply::validate_flags(flags)?;
+    if flags.is_true("server-side") {
         return server_side_apply::run(session, flags);
     }
-    let manner = Manner {
-        format: Format::of(flags)?,
-        dry_run: DryRun::of(flags)?,
-        validation: manifests::validation(flags)?,
+    let options = ApplyOptions {
+        format: Format::from_flags(flags)?,
+        dry_run: DryRun::from_flags(flags)?,
+        validation: manifests::field_validation(flags)?,
         field_manager: flags.text("field-manager").unwrap_or("kubectl-client-side-apply").to_owned(),
-        warns: true,
+        warn_if_never_applied: true,
     };
     let (manifests, mut failures) = manifests::read(session, flags)?;
     if manifests.is_empty() && failures.is_empty() {
-        return Err(Failure::text_of("no objects passed to apply"));
+        return Err(Failure::client("no objects passed to apply"));
     }
     let mut applied = Vec::new();
     for manifest in &manifests {
-        match apply_one(session, &manner, manifest) {
+        match apply_one(session, &options, manifest) {
             Ok(value) => applied.extend(value.map(|value| (manifest.kind, value))),
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => failures.push(failure),
         }
     }
-    print_all(session, &manner, applied)?;
-    Failure::all(failures)
+    print_all(session, &options, applied)?;
+    Failure::aggregate(failures)
 }
 
 /// With `-o`, all objects are printed at the end: one as it is, several as a list.
 fn print_all(
     session: &mut Session<'_>,
-    manner: &Manner,
+    options: &ApplyOptions,
     mut applied: Vec<(podlab_model::Kind, Value)>,
 ) -> Result<(), Failure> {
     let Some((kind, _)) = applied.first().cloned() else { return Ok(()) };
     if applied.len() == 1 {
         let (kind, value) = applied.remove(0);
-        return output::print(session, &manner.format, kind, &value);
+        return output::print(session, &options.format, kind, &value);
     }
     let values = applied.into_iter().map(|(_, value)| value).collect();
-    output::print(session, &manner.format, kind, &printed::list(values))
+    output::print(session, &options.format, kind, &printed::list(values))
 }
 
-/// Applies one object; its new state if it is to be printed with the others.
-fn apply_one(session: &mut Session<'_>, manner: &Manner, manifest: &Manifest) -> Result<Option<Value>, Failure> {
+/// Applies one object. Returns its new state if printing is deferred to `print_all`.
+fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manifest) -> Result<Option<Value>, Failure> {
     if manifest.name.is_empty() {
         let prefix = manifest.value.pointer("/metadata/generateName").and_then(Value::as_str);
         return Err(match prefix {
-            Some(prefix) => Failure::text_of(format!("from {prefix}: cannot use generate name with apply")),
-            None => Failure::text_of(format!(
+            Some(prefix) => Failure::client(format!("from {prefix}: cannot use generate name with apply")),
+            None => Failure::client(format!(
                 "error when retrieving current configuration of:\nResource: {:?}, GroupVersionKind: {:?}\nName: \"\", Namespace: \
                  {:?}\nfrom server for: {:?}: resource name may not be empty",
                 resource(manifest),
@@ -129,9 +122,9 @@ fn apply_one(session: &mut Session<'_>, manner: &Manner, manifest: &Manifest) ->
     }
     let modified = with_last_applied(&manifest.value);
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
-    let (value, done) = match session.get(&key) {
-        Ok(object) => patch(session, manner, manifest, &key, object, &modified)?,
-        Err(failure) if failure.is(Reason::NotFound) => (create(session, manner, manifest, modified)?, "created"),
+    let (value, operation) = match session.get(&key) {
+        Ok(object) => patch(session, options, manifest, &key, object, &modified)?,
+        Err(failure) if failure.is(Reason::NotFound) => (create(session, options, manifest, modified)?, "created"),
         Err(Failure::Suspended) => return Err(Failure::Suspended),
         Err(failure) => {
             let what = format!(
@@ -142,38 +135,43 @@ fn apply_one(session: &mut Session<'_>, manner: &Manner, manifest: &Manifest) ->
                 manifest.name,
                 manifest.namespace
             );
-            return Err(failure.while_doing(&format!("error when {what} {:?}", manifest.source)));
+            return Err(failure.with_context(&format!("error when {what} {:?}", manifest.source)));
         }
     };
-    if manner.format.is_human() || matches!(manner.format, Format::Name) {
-        output::changed(session, &manner.format, manifest.kind, &value, done, manner.dry_run)?;
+    if options.format.is_human() || matches!(options.format, Format::Name) {
+        output::print_changed(session, &options.format, manifest.kind, &value, operation, options.dry_run)?;
         return Ok(None);
     }
     Ok(Some(value))
 }
 
-fn create(session: &mut Session<'_>, manner: &Manner, manifest: &Manifest, mut value: Value) -> Result<Value, Failure> {
+fn create(
+    session: &mut Session<'_>,
+    options: &ApplyOptions,
+    manifest: &Manifest,
+    mut value: Value,
+) -> Result<Value, Failure> {
     prune_nulls(&mut value);
-    if manner.dry_run == DryRun::Client {
+    if options.dry_run == DryRun::Client {
         return Ok(value);
     }
     let mut request = session.request(Verb::Create, manifest.kind, &manifest.namespace).body(Body::Manifest(value));
-    request.options.dry_run = manner.dry_run == DryRun::Server;
-    request.options.field_validation = manner.validation;
-    request.options.field_manager = Some(manner.field_manager.as_str().into());
-    let response = session.call(request).map_err(|failure| failure.from_source("creating", &manifest.source))?;
-    object_of(response).map(|object| printed::value(&object))
+    request.options.dry_run = options.dry_run == DryRun::Server;
+    request.options.field_validation = options.validation;
+    request.options.field_manager = Some(options.field_manager.as_str().into());
+    let response = session.call(request).map_err(|failure| failure.with_source("creating", &manifest.source))?;
+    into_object(response).map(|object| printed::value(&object))
 }
 
 fn patch(
     session: &mut Session<'_>,
-    manner: &Manner,
+    options: &ApplyOptions,
     manifest: &Manifest,
     key: &ObjectKey,
     mut object: Object,
     modified: &Value,
 ) -> Result<(Value, &'static str), Failure> {
-    if manner.warns && object.meta().annotation(LAST_APPLIED).is_none() {
+    if options.warn_if_never_applied && object.meta().annotation(LAST_APPLIED).is_none() {
         let name = format!("{}/{}", key.kind.plural(), key.name);
         session.warn(&format!(
             "resource {name} is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply \
@@ -181,36 +179,36 @@ fn patch(
              apply. The missing annotation will be patched automatically."
         ));
     }
-    let schema = Schema::of_kind(key.kind.name());
+    let schema = Schema::for_kind(key.kind.name());
     for attempt in 1.. {
         let current = printed::value(&object);
         let original = object.meta().annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
         let original = original.unwrap_or_else(|| json!({}));
         let is_custom = matches!(key.kind, Kind::Custom(_));
-        let made = match is_custom {
+        let computed = match is_custom {
             true => Ok(merge_three_way(&original, modified, &current)),
             false => three_way(&original, modified, &current, schema),
         };
-        let patch = made.map_err(|error| {
-            Failure::text_of(format!("error when creating patch for: {:?}: {error}", manifest.source))
+        let patch = computed.map_err(|error| {
+            Failure::client(format!("error when creating patch for: {:?}: {error}", manifest.source))
         })?;
         if patch == json!({}) {
             return Ok((current, "unchanged"));
         }
-        if manner.dry_run == DryRun::Client {
+        if options.dry_run == DryRun::Client {
             let patched =
-                apply_strategic(&current, &patch, schema).map_err(|error| Failure::text_of(error.to_string()))?;
+                apply_strategic(&current, &patch, schema).map_err(|error| Failure::client(error.to_string()))?;
             return Ok((patched, "configured"));
         }
         let type_ = if is_custom { PatchType::Merge } else { PatchType::Strategic };
         let body = Body::Patch(type_, patch.clone());
         let mut request = session.request(Verb::Patch, key.kind, &key.namespace).named(key.name.clone()).body(body);
-        request.options.dry_run = manner.dry_run == DryRun::Server;
-        request.options.field_validation = manner.validation;
-        request.options.field_manager = Some(manner.field_manager.as_str().into());
+        request.options.dry_run = options.dry_run == DryRun::Server;
+        request.options.field_validation = options.validation;
+        request.options.field_manager = Some(options.field_manager.as_str().into());
         match session.call(request) {
             Ok(response) => {
-                let patched = object_of(response)?;
+                let patched = into_object(response)?;
                 if patched.meta().is_terminating() {
                     let name = format!("{}/{}", key.kind.plural(), key.name);
                     session.warn(&format!("Detected changes to resource {name} which is currently being deleted."));
@@ -218,7 +216,9 @@ fn patch(
                 return Ok((printed::value(&patched), "configured"));
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) if failure.is(Reason::Conflict) && attempt < TRIES => object = session.get(key)?,
+            Err(failure) if failure.is(Reason::Conflict) && attempt < MAX_PATCH_ATTEMPTS => {
+                object = session.get(key)?
+            }
             Err(failure) => {
                 let what = format!(
                     "error when applying patch:\n{}\nto:\nResource: {:?}, GroupVersionKind: {:?}\nName: {:?}, Namespace: \
@@ -231,36 +231,33 @@ fn patch(
                     manifest.source,
                     manifest.source
                 );
-                return Err(failure.while_doing(&what));
+                return Err(failure.with_context(&what));
             }
         }
     }
-    Err(Failure::text_of("too many conflicts"))
+    Err(Failure::client("too many conflicts"))
 }
 
-/// What applying would make of an object; the server is asked, and stores nothing.
-///
-/// # Errors
-/// As `apply`.
-pub fn tried(
+/// The object as apply would leave it, computed by a server-side dry run.
+pub fn server_dry_run(
     session: &mut Session<'_>,
     manifest: &Manifest,
     validation: FieldValidation,
     manager: Option<&str>,
 ) -> Result<Value, Failure> {
-    let manner = Manner {
+    let options = ApplyOptions {
         format: Format::Human,
         dry_run: DryRun::Server,
         validation,
         field_manager: manager.unwrap_or("kubectl-client-side-apply").to_owned(),
-        warns: false,
+        warn_if_never_applied: false,
     };
-    // What was applied last is left as it is.
+    // The last-applied annotation is not updated.
     let modified = &manifest.value;
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     match session.get(&key) {
-        Ok(object) => patch(session, &manner, manifest, &key, object, modified).map(|(value, _)| value),
-        Err(failure) if failure.is(Reason::NotFound) => create(session, &manner, manifest, modified.clone()),
+        Ok(object) => patch(session, &options, manifest, &key, object, modified).map(|(value, _)| value),
+        Err(failure) if failure.is(Reason::NotFound) => create(session, &options, manifest, modified.clone()),
         Err(failure) => Err(failure),
     }
 }
@@ -297,7 +294,7 @@ fn annotations_of(value: &mut Value) -> &mut serde_json::Map<String, Value> {
     }
 }
 
-/// A field that is null is not set when an object is created, as it would be taken away when it is changed.
+/// A null field is omitted on create, just as a patch would remove it.
 fn prune_nulls(value: &mut Value) {
     match value {
         Value::Object(fields) => {

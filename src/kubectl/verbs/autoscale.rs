@@ -11,7 +11,6 @@ use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::Kind;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -30,13 +29,9 @@ pub const FLAGS: &[&str] = &[
     ":template",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !flags.has("max") {
-        return Err(Failure::text_of("required flag(s) \"max\" not set"));
+        return Err(Failure::client("required flag(s) \"max\" not set"));
     }
     if flags.has("cpu-percent") {
         session.err_line(
@@ -46,20 +41,20 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     let (min, max) = (flags.number("min").unwrap_or(-1), flags.number("max").unwrap_or(-1));
     if max < 1 {
-        let said = format!("--max=MAXPODS is required and must be at least 1, max: {max}");
-        return Err(Failure::text_of(said));
+        let message = format!("--max=MAXPODS is required and must be at least 1, max: {max}");
+        return Err(Failure::client(message));
     }
     if max < min {
-        let said = format!("--max=MAXPODS must be larger or equal to --min=MINPODS, max: {max}, min: {min}");
-        return Err(Failure::text_of(said));
+        let message = format!("--max=MAXPODS must be larger or equal to --min=MINPODS, max: {max}, min: {min}");
+        return Err(Failure::client(message));
     }
     let metrics = metrics(flags)?;
-    let found = change::targets(session, flags, &flags.args)?;
+    let found = change::fetch_targets(session, flags, &flags.args)?;
     for item in &found.items {
         let key = item.object.key();
         if !key.kind.info().subresources.contains(&"scale") {
-            let said = format!("cannot autoscale a {}: could not find the requested resource", key.kind.name());
-            return Err(Failure::text_of(said));
+            let message = format!("cannot autoscale a {}: could not find the requested resource", key.kind.name());
+            return Err(Failure::client(message));
         }
         let name = flags.text("name").filter(|name| !name.is_empty()).unwrap_or(&key.name);
         let target = json!({"apiVersion": key.kind.api_version(), "kind": key.kind.name(), "name": &*key.name});
@@ -74,10 +69,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "metadata": {"name": name}, "spec": spec});
         submit_as(session, flags, Kind::HorizontalPodAutoscaler, value, None, "autoscaled")?;
     }
-    Failure::all(found.failures)
+    Failure::aggregate(found.failures)
 }
 
-/// What is to be measured: `--cpu=60%` is a share of what is requested, `--memory=200Mi` an amount for each Pod.
+/// The HPA's metrics: `--cpu=60%` is utilization of the request, `--memory=200Mi` an average value per Pod.
 fn metrics(flags: &Flags) -> Result<Vec<Value>, Failure> {
     let mut metrics = Vec::new();
     if let Some(percent) = flags.number("cpu-percent").filter(|percent| *percent > 0) {
@@ -88,7 +83,7 @@ fn metrics(flags: &Flags) -> Result<Vec<Value>, Failure> {
         metrics.push(match text.strip_suffix('%') {
             Some(percent) => match percent.parse::<i64>() {
                 Ok(percent) if percent > 0 => utilization(resource, percent),
-                _ => return Err(Failure::text_of(format!("invalid {resource} target: {text}"))),
+                _ => return Err(Failure::client(format!("invalid {resource} target: {text}"))),
             },
             None => json!({"type": "Resource",
                 "resource": {"name": resource, "target": {"type": "AverageValue", "averageValue": text}}}),

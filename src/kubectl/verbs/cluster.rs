@@ -1,4 +1,4 @@
-//! What kubectl says of itself and of the cluster: version, cluster-info.
+//! `kubectl version` and `kubectl cluster-info`.
 
 use serde_json::json;
 
@@ -20,14 +20,14 @@ const KUSTOMIZE_VERSION: &str = "v5.8.1";
 /// # Errors
 /// When no server answers.
 pub fn version(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let format = Format::of(flags)?;
-    let client_only = flags.yes("client");
+    let format = Format::from_flags(flags)?;
+    let client_only = flags.is_true("client");
     if !format.is_human() {
         let (major, minor) = ("1", KUBERNETES_VERSION.split('.').nth(1).unwrap_or_default());
         let version = json!({"major": major, "minor": minor, "gitVersion": KUBERNETES_VERSION});
         let mut value = json!({"clientVersion": version, "kustomizeVersion": KUSTOMIZE_VERSION});
         if !client_only {
-            reach(session)?;
+            check_server_reachable(session)?;
             value["serverVersion"] = version;
         }
         return output::print(session, &format, Kind::Node, &value);
@@ -35,14 +35,13 @@ pub fn version(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
     session.line(&format!("Client Version: {KUBERNETES_VERSION}"));
     session.line(&format!("Kustomize Version: {KUSTOMIZE_VERSION}"));
     if !client_only {
-        reach(session)?;
+        check_server_reachable(session)?;
         session.line(&format!("Server Version: {KUBERNETES_VERSION}"));
     }
     Ok(())
 }
 
-/// Makes sure that a server answers.
-fn reach(session: &mut Session<'_>) -> Result<(), Failure> {
+fn check_server_reachable(session: &mut Session<'_>) -> Result<(), Failure> {
     session.get(&ObjectKey::new(Kind::Namespace, "", "default")).map(|_| ())
 }
 

@@ -1,4 +1,4 @@
-//! `kubectl config`: the one context that a learner has.
+//! `kubectl config`, for a kubeconfig with a single context.
 //!
 //! Source: `kubectl/pkg/cmd/config/`.
 
@@ -10,13 +10,13 @@ use crate::session::Session;
 use podlab_model::{json_text, yaml};
 use podlab_printers::tabwriter::TableWriter;
 
-/// Flags of all its commands.
+/// Flags of all `config` subcommands.
 pub const FLAGS: &[&str] = &["!current", "!minify", "!flatten", "!raw", "o:output", "!no-headers"];
 
 /// `kubectl config view`.
 ///
 /// # Errors
-/// For forms of output that it does not have.
+/// For unsupported output formats.
 pub fn view(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let defaults = session.defaults();
     let (server, context, user) = (&*defaults.server, &*defaults.context, &*defaults.user.name);
@@ -33,7 +33,7 @@ pub fn view(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             Some(text) => {
                 let template = podlab_model::jsonpath::Template::parse(text);
                 let printed = template.and_then(|template| template.print(&value));
-                session.out(&printed.map_err(|error| Failure::text_of(error.to_string()))?);
+                session.out(&printed.map_err(|error| Failure::client(error.to_string()))?);
             }
             None => return Err(Failure::not_modelled(&format!("config view -o {other}"))),
         },
@@ -42,9 +42,6 @@ pub fn view(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 /// `kubectl config current-context`.
-///
-/// # Errors
-/// None.
 pub fn current_context(session: &mut Session<'_>, _: &Flags) -> Result<(), Failure> {
     let context = session.defaults().context.clone();
     session.line(&context);
@@ -59,14 +56,14 @@ pub fn get_contexts(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     let defaults = session.defaults();
     let context = defaults.context.to_string();
     if let Some(other) = flags.args.iter().find(|name| **name != context) {
-        return Err(Failure::text_of(format!("context {other} not found")));
+        return Err(Failure::client(format!("context {other} not found")));
     }
     if flags.text("output") == Some("name") {
         session.line(&context);
         return Ok(());
     }
     let mut rows: Vec<Vec<String>> = Vec::new();
-    if !flags.yes("no-headers") {
+    if !flags.is_true("no-headers") {
         rows.push(["CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"].map(str::to_owned).to_vec());
     }
     let (user, namespace) = (defaults.user.name.to_string(), defaults.namespace.to_string());
@@ -76,9 +73,6 @@ pub fn get_contexts(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
 }
 
 /// `kubectl config get-clusters` and `get-users`.
-///
-/// # Errors
-/// None.
 pub fn get_clusters(session: &mut Session<'_>, _: &Flags) -> Result<(), Failure> {
     let context = session.defaults().context.clone();
     session.out(&format!("NAME\n{context}\n"));
@@ -91,15 +85,15 @@ pub fn get_clusters(session: &mut Session<'_>, _: &Flags) -> Result<(), Failure>
 /// For anything but the namespace of the one context.
 pub fn set_context(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let context = session.defaults().context.to_string();
-    let is_own = flags.yes("current") && flags.args.is_empty() || flags.args.as_slice() == [context.clone()];
-    if flags.args.is_empty() && !flags.yes("current") {
+    let is_current = flags.is_true("current") && flags.args.is_empty() || flags.args.as_slice() == [context.clone()];
+    if flags.args.is_empty() && !flags.is_true("current") {
         return Err(Failure::usage("config set-context", "Unexpected args: []"));
     }
-    if !is_own {
+    if !is_current {
         return Err(Failure::not_modelled("a second context"));
     }
     if let Some(namespace) = flags.text("namespace") {
-        session.keep_namespace(namespace);
+        session.set_context_namespace(namespace);
     }
     session.line(&format!("Context {context:?} modified."));
     Ok(())
@@ -116,7 +110,7 @@ pub fn use_context(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failu
             session.line(&format!("Switched to context {context:?}."));
             Ok(())
         }
-        [name] => Err(Failure::text_of(format!("no context exists with the name: {name:?}"))),
+        [name] => Err(Failure::client(format!("no context exists with the name: {name:?}"))),
         args => Err(Failure::usage("config use-context", &format!("Unexpected args: [{}]", args.join(" ")))),
     }
 }

@@ -1,4 +1,4 @@
-//! Which container of a Pod is meant, and how kubectl says which one it took.
+//! Choosing a Pod's container: by `-c`, by annotation or the first.
 //!
 //! Source: `kubectl/pkg/cmd/util/podcmd/podcmd.go`.
 
@@ -6,8 +6,7 @@ use crate::failure::Failure;
 use crate::session::Session;
 use podlab_model::{Meta, Pod};
 
-/// The annotation that names the container people usually mean.
-const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
+const DEFAULT_CONTAINER_ANNOTATION: &str = "kubectl.kubernetes.io/default-container";
 
 /// The names of all containers, as errors list them: `a, b, setup (init)`.
 fn all_names(pod: &Pod) -> String {
@@ -24,7 +23,7 @@ fn exists(pod: &Pod, name: &str) -> bool {
         || spec.ephemeral_containers.iter().flatten().any(|container| container.name == name)
 }
 
-/// The container of this name, or the default one; says which if there was a choice, unless `is_quiet`.
+/// The named container, or else the default one. Prints `Defaulted container` if there was a choice, unless `is_quiet`.
 ///
 /// # Errors
 /// When there is no such container.
@@ -34,15 +33,17 @@ pub fn choose(session: &mut Session<'_>, pod: &Pod, wanted: Option<&str>, is_qui
             return Ok(wanted.to_owned());
         }
         let (name, all) = (pod.metadata.name(), all_names(pod));
-        return Err(Failure::text_of(format!("container {wanted} is not valid for pod {name} out of: {all}")));
+        return Err(Failure::client(format!("container {wanted} is not valid for pod {name} out of: {all}")));
     }
-    if let Some(usual) = pod.metadata.annotation(DEFAULT_CONTAINER).filter(|usual| !usual.is_empty()) {
-        if exists(pod, usual) {
-            return Ok(usual.to_owned());
+    if let Some(annotated) =
+        pod.metadata.annotation(DEFAULT_CONTAINER_ANNOTATION).filter(|annotated| !annotated.is_empty())
+    {
+        if exists(pod, annotated) {
+            return Ok(annotated.to_owned());
         }
-        session.err_line(&format!("Default container name {usual:?} not found in pod {}", pod.metadata.name()));
+        session.err_line(&format!("Default container name {annotated:?} not found in pod {}", pod.metadata.name()));
     }
-    let none = || Failure::text_of(format!("pod {} does not have any containers", pod.metadata.name()));
+    let none = || Failure::client(format!("pod {} does not have any containers", pod.metadata.name()));
     let first = pod.spec.containers.first().ok_or_else(none)?.name.clone();
     let all = all_names(pod);
     if all.contains(", ") && !is_quiet {
@@ -51,7 +52,6 @@ pub fn choose(session: &mut Session<'_>, pod: &Pod, wanted: Option<&str>, is_qui
     Ok(first)
 }
 
-/// Whether a container was made with a terminal.
 #[must_use]
 pub fn has_tty(pod: &Pod, name: &str) -> bool {
     let spec = &pod.spec;
@@ -68,7 +68,7 @@ pub fn has_tty(pod: &Pod, name: &str) -> bool {
 pub fn in_log_order(pod: &Pod) -> Vec<String> {
     let spec = &pod.spec;
     let init = spec.init_containers.iter().flatten().map(|container| container.name.clone());
-    let plain = spec.containers.iter().map(|container| container.name.clone());
+    let regular = spec.containers.iter().map(|container| container.name.clone());
     let ephemeral = spec.ephemeral_containers.iter().flatten().map(|container| container.name.clone());
-    init.chain(plain).chain(ephemeral).collect()
+    init.chain(regular).chain(ephemeral).collect()
 }

@@ -1,4 +1,4 @@
-//! `kubectl debug`: a container with tools beside one that has none: in the Pod, in a copy of it, or on its node.
+//! `kubectl debug`: adds a debug container to a Pod, to a copy of the Pod, or to a new Pod on a node.
 //!
 //! Source: `kubectl/pkg/cmd/debug/{debug,profiles}.go`, the profiles `general`, `netadmin` and `sysadmin`. **Not modelled.** Other
 //! profiles and `--custom`.
@@ -7,16 +7,15 @@ use serde_json::{Value, json};
 
 use crate::failure::Failure;
 use crate::flags::Flags;
-use crate::record::Arrival;
+use crate::journal::Arrival;
 use crate::session::Session;
 use podlab_apiserver::{Body, LogOptions, PatchType, Subresource, Verb};
 use podlab_engine::SimTime;
 use podlab_model::core::ContainerStatus;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod};
 
-use super::{attach, exec, pods_of};
+use super::{attach, exec, target_pods};
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "c:container",
     ":image",
@@ -43,51 +42,47 @@ pub const FLAGS: &[&str] = &[
 ];
 
 /// The letters of generated names. Source: `apimachinery/pkg/util/rand/rand.go`.
-const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+const NAME_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let dash = flags.dash.unwrap_or(flags.args.len());
-    let (words, command) = flags.args.split_at(dash);
-    check(flags, words)?;
-    let key = pods_of::key(session, &words[0])?;
+    let (targets, command) = flags.args.split_at(dash);
+    validate(flags, targets)?;
+    let key = target_pods::parse_key(session, &targets[0])?;
     let object = session.get(&key)?;
-    let container = Debugger { flags, command, suffix: suffix(session.now()) };
+    let debugger = Debugger { flags, command, suffix: name_suffix(session.now()) };
     let (pod, name) = match &object {
-        Object::Node(node) => container.on_node(session, node.metadata.name())?,
-        Object::Pod(pod) if !flags.text_or_empty("copy-to").is_empty() => container.in_copy(session, pod)?,
-        Object::Pod(pod) => container.in_pod(session, pod)?,
+        Object::Node(node) => debugger.create_node_pod(session, node.metadata.name())?,
+        Object::Pod(pod) if !flags.text_or_empty("copy-to").is_empty() => debugger.create_pod_copy(session, pod)?,
+        Object::Pod(pod) => debugger.add_ephemeral_container(session, pod)?,
         other => {
-            let said = format!("\"{}\" not supported by debug", other.kind().name());
-            return Err(Failure::text_of(said));
+            let message = format!("\"{}\" not supported by debug", other.kind().name());
+            return Err(Failure::client(message));
         }
     };
-    let attaches = if flags.has("attach") { flags.yes("attach") } else { flags.yes("stdin") };
+    let attaches = if flags.has("attach") { flags.is_true("attach") } else { flags.is_true("stdin") };
     if attaches && !name.is_empty() { attach_when_ready(session, flags, &pod, &name) } else { Ok(()) }
 }
 
-fn check(flags: &Flags, words: &[String]) -> Result<(), Failure> {
-    let refused = |said: &str| Err(Failure::text_of(said));
+fn validate(flags: &Flags, targets: &[String]) -> Result<(), Failure> {
+    let reject = |message: &str| Err(Failure::client(message));
     let copies = !flags.text_or_empty("copy-to").is_empty();
-    if words.len() != 1 {
-        return refused("NAME or filename is required for debug");
+    if targets.len() != 1 {
+        return reject("NAME or filename is required for debug");
     }
     if flags.text_or_empty("image").is_empty() && !(copies && flags.has("set-image")) {
-        return refused("you must specify --image or --set-image");
+        return reject("you must specify --image or --set-image");
     }
     if flags.has("target") && copies {
-        return refused("--target is incompatible with --copy-to. Use --share-processes instead.");
+        return reject("--target is incompatible with --copy-to. Use --share-processes instead.");
     }
     for one in ["replace", "same-node", "share-processes", "set-image"] {
         if flags.has(one) && !copies {
-            return Err(Failure::text_of(format!("--{one} may only be used with --copy-to.")));
+            return Err(Failure::client(format!("--{one} may only be used with --copy-to.")));
         }
     }
-    if flags.yes("tty") && !flags.yes("stdin") {
-        return refused("-i/--stdin is required for containers with -t/--tty=true");
+    if flags.is_true("tty") && !flags.is_true("stdin") {
+        return reject("-i/--stdin is required for containers with -t/--tty=true");
     }
     match flags.text_or_empty("profile") {
         "" | "general" | "netadmin" | "sysadmin" => Ok(()),
@@ -95,18 +90,18 @@ fn check(flags: &Flags, words: &[String]) -> Result<(), Failure> {
     }
 }
 
-/// Five letters that another instant would not give.
-fn suffix(now: SimTime) -> String {
+/// Five pseudo-random characters derived from the time.
+fn name_suffix(now: SimTime) -> String {
     let mut number = now.as_micros().wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 16;
     let mut letter = || {
-        let index = number % LETTERS.len() as u64;
-        number /= LETTERS.len() as u64;
-        char::from(LETTERS[index as usize])
+        let index = number % NAME_ALPHABET.len() as u64;
+        number /= NAME_ALPHABET.len() as u64;
+        char::from(NAME_ALPHABET[index as usize])
     };
     (0..5).map(|_| letter()).collect()
 }
 
-/// The container that is to be made.
+/// Builds the debug container.
 struct Debugger<'a> {
     flags: &'a Flags,
     command: &'a [String],
@@ -120,7 +115,7 @@ impl Debugger<'_> {
             return given.to_owned();
         }
         let name = format!("debugger-{}", self.suffix);
-        if !self.flags.yes("quiet") {
+        if !self.flags.is_true("quiet") {
             session.line(&format!("Defaulting debug container name to {name}."));
         }
         name
@@ -132,7 +127,7 @@ impl Debugger<'_> {
             "resources": {},
         });
         for (flag, field) in [("stdin", "stdin"), ("tty", "tty")] {
-            if self.flags.yes(flag) {
+            if self.flags.is_true(flag) {
                 container[field] = true.into();
             }
         }
@@ -140,12 +135,12 @@ impl Debugger<'_> {
             container["imagePullPolicy"] = policy.into();
         }
         if !self.command.is_empty() {
-            container[if self.flags.yes("arguments-only") { "args" } else { "command" }] = json!(self.command);
+            container[if self.flags.is_true("arguments-only") { "args" } else { "command" }] = json!(self.command);
         }
         let mut variables = Vec::new();
         for pair in self.flags.all("env").iter().flat_map(|pairs| pairs.split(',')) {
-            let wrong = || Failure::text_of(format!("{pair} must be formatted as key=value"));
-            let (key, value) = pair.split_once('=').ok_or_else(wrong)?;
+            let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
+            let (key, value) = pair.split_once('=').ok_or_else(invalid)?;
             variables.push(json!({"name": key, "value": value}));
         }
         if !variables.is_empty() {
@@ -154,8 +149,8 @@ impl Debugger<'_> {
         Ok(container)
     }
 
-    /// What the profile lets the container do beside a Pod.
-    fn rights(&self) -> Value {
+    /// The security context of the selected profile.
+    fn security_context(&self) -> Value {
         match self.flags.text_or_empty("profile") {
             "netadmin" => json!({"capabilities": {"add": ["NET_ADMIN", "NET_RAW"]}}),
             "sysadmin" => json!({"privileged": true}),
@@ -163,10 +158,9 @@ impl Debugger<'_> {
         }
     }
 
-    /// An ephemeral container of the Pod itself.
-    fn in_pod(&self, session: &mut Session<'_>, pod: &Pod) -> Result<(ObjectKey, String), Failure> {
+    fn add_ephemeral_container(&self, session: &mut Session<'_>, pod: &Pod) -> Result<(ObjectKey, String), Failure> {
         let target = self.flags.text_or_empty("target");
-        if !target.is_empty() && !self.flags.yes("quiet") {
+        if !target.is_empty() && !self.flags.is_true("quiet") {
             session.line(&format!(
                 "Targeting container {target:?}. If you don't see processes from this container it may be because the container \
                  runtime doesn't support this feature."
@@ -174,7 +168,7 @@ impl Debugger<'_> {
         }
         let name = self.name(session);
         let mut container = self.container(&name)?;
-        container["securityContext"] = self.rights();
+        container["securityContext"] = self.security_context();
         if !target.is_empty() {
             container["targetContainerName"] = target.into();
         }
@@ -186,13 +180,13 @@ impl Debugger<'_> {
     }
 
     /// A copy of the Pod with one container more, or with other images.
-    fn in_copy(&self, session: &mut Session<'_>, pod: &Pod) -> Result<(ObjectKey, String), Failure> {
+    fn create_pod_copy(&self, session: &mut Session<'_>, pod: &Pod) -> Result<(ObjectKey, String), Failure> {
         let old = Object::from(pod.clone()).to_value();
         let copy = self.flags.text_or_empty("copy-to");
         let mut spec = old["spec"].clone();
         if let Some(fields) = spec.as_object_mut() {
             fields.remove("ephemeralContainers");
-            if !self.flags.yes("same-node") {
+            if !self.flags.is_true("same-node") {
                 fields.remove("nodeName");
             }
         }
@@ -212,36 +206,36 @@ impl Debugger<'_> {
                 None => {
                     name = self.name(session);
                     let mut container = self.container(&name)?;
-                    container["securityContext"] = self.rights();
+                    container["securityContext"] = self.security_context();
                     spec["containers"].as_array_mut().into_iter().for_each(|all| all.push(container.clone()));
                 }
             }
-            self.without_probes(&mut spec);
+            self.remove_probes(&mut spec);
         }
-        if adds && (!self.flags.has("share-processes") || self.flags.yes("share-processes")) {
+        if adds && (!self.flags.has("share-processes") || self.flags.is_true("share-processes")) {
             spec["shareProcessNamespace"] = true.into();
         }
         let mut meta = json!({"name": copy, "namespace": pod.metadata.namespace()});
         for (field, flag) in [("labels", "keep-labels"), ("annotations", "keep-annotations")] {
-            if (!adds || self.flags.yes(flag)) && !old["metadata"][field].is_null() {
+            if (!adds || self.flags.is_true(flag)) && !old["metadata"][field].is_null() {
                 meta[field] = old["metadata"][field].clone();
             }
         }
         let manifest = json!({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec});
-        let made = make(session, pod.metadata.namespace(), manifest)?;
-        if self.flags.yes("replace") {
+        let created = create_pod(session, pod.metadata.namespace(), manifest)?;
+        if self.flags.is_true("replace") {
             let options = podlab_apiserver::DeleteOptions { grace_period_seconds: Some(0), ..Default::default() };
             let request = session.request(Verb::Delete, Kind::Pod, pod.metadata.namespace());
             session.call(request.named(pod.metadata.name()).body(Body::Delete(options)))?;
         }
-        Ok((made, name))
+        Ok((created, name))
     }
 
     /// `--set-image=app=image`, or `*=image` for all.
     fn set_images(&self, spec: &mut Value) -> Result<(), Failure> {
         for pair in self.flags.all("set-image").iter().flat_map(|pairs| pairs.split(',')) {
-            let wrong = || Failure::text_of(format!("{pair} must be formatted as key=value"));
-            let (name, image) = pair.split_once('=').ok_or_else(wrong)?;
+            let invalid = || Failure::client(format!("{pair} must be formatted as key=value"));
+            let (name, image) = pair.split_once('=').ok_or_else(invalid)?;
             for container in spec["containers"].as_array_mut().into_iter().flatten() {
                 if name == "*" || container["name"] == name {
                     container["image"] = image.into();
@@ -251,15 +245,15 @@ impl Debugger<'_> {
         Ok(())
     }
 
-    /// The profile takes the probes away, so that nothing restarts what is looked at.
-    fn without_probes(&self, spec: &mut Value) {
+    /// Without probes, nothing restarts the container that is being debugged.
+    fn remove_probes(&self, spec: &mut Value) {
         for container in spec["containers"].as_array_mut().into_iter().flatten().filter_map(Value::as_object_mut) {
             for (probe, flag) in [
                 ("livenessProbe", "keep-liveness"),
                 ("readinessProbe", "keep-readiness"),
                 ("startupProbe", "keep-startup"),
             ] {
-                if !self.flags.yes(flag) {
+                if !self.flags.is_true(flag) {
                     container.remove(probe);
                 }
             }
@@ -267,17 +261,17 @@ impl Debugger<'_> {
     }
 
     /// A Pod in the namespaces of a node, with the node's files below `/host`.
-    fn on_node(&self, session: &mut Session<'_>, node: &str) -> Result<(ObjectKey, String), Failure> {
+    fn create_node_pod(&self, session: &mut Session<'_>, node: &str) -> Result<(ObjectKey, String), Failure> {
         let given = self.flags.text_or_empty("container");
         let name = if given.is_empty() { "debugger" } else { given };
         let pod = format!("node-debugger-{node}-{}", self.suffix);
-        if !self.flags.yes("quiet") {
+        if !self.flags.is_true("quiet") {
             session.line(&format!("Creating debugging pod {pod} with container {name} on node {node}."));
         }
         let mut container = self.container(name)?;
         container["volumeMounts"] = json!([{"name": "host-root", "mountPath": "/host"}]);
         if matches!(self.flags.text_or_empty("profile"), "netadmin" | "sysadmin") {
-            container["securityContext"] = self.rights();
+            container["securityContext"] = self.security_context();
         }
         let namespace = session.namespace();
         let manifest = json!({
@@ -289,7 +283,7 @@ impl Debugger<'_> {
                 "volumes": [{"name": "host-root", "hostPath": {"path": "/"}}],
             },
         });
-        Ok((make(session, &namespace, manifest)?, name.to_owned()))
+        Ok((create_pod(session, &namespace, manifest)?, name.to_owned()))
     }
 }
 
@@ -297,17 +291,14 @@ fn key_of(pod: &Pod) -> ObjectKey {
     ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
 }
 
-pub(super) fn make(session: &mut Session<'_>, namespace: &str, manifest: Value) -> Result<ObjectKey, Failure> {
+pub(super) fn create_pod(session: &mut Session<'_>, namespace: &str, manifest: Value) -> Result<ObjectKey, Failure> {
     let request = session.request(Verb::Create, Kind::Pod, namespace).body(Body::Manifest(manifest));
     let response = session.call(request)?;
-    let object = response.object().ok_or_else(|| Failure::text_of("the server answered with no Pod"))?;
+    let object = response.object().ok_or_else(|| Failure::client("the server answered with no Pod"))?;
     Ok(object.key())
 }
 
-/// Waits until the container runs, and attaches to it; when it has ended already its log is what it said.
-///
-/// # Errors
-/// In kubectl's words.
+/// Waits until the container runs and attaches to it; prints its log instead if it has already terminated.
 pub(super) fn attach_when_ready(
     session: &mut Session<'_>,
     flags: &Flags,
@@ -320,29 +311,28 @@ pub(super) fn attach_when_ready(
         let (_, arrival) = session.next(&[watch])?;
         let events = match &*arrival {
             Arrival::Events(events) => events.clone(),
-            Arrival::Closed(_) => return Err(Failure::text_of("the watch of the Pod has ended")),
+            Arrival::Closed(_) => return Err(Failure::client("the watch of the Pod has ended")),
             _ => continue,
         };
         for event in events {
             let Some(pod) = event.object.get::<Pod>() else { continue };
-            match state_of(pod, name).and_then(|status| status.state.as_ref()) {
-                Some(state) if state.terminated.is_some() => return log(session, &event.object.key(), name),
-                Some(state) if state.running.is_some() => return attach::to(session, flags, pod, name),
+            match container_status(pod, name).and_then(|status| status.state.as_ref()) {
+                Some(state) if state.terminated.is_some() => return print_log(session, &event.object.key(), name),
+                Some(state) if state.running.is_some() => return attach::to_container(session, flags, pod, name),
                 _ => {}
             }
         }
     }
 }
 
-fn state_of<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus> {
+fn container_status<'p>(pod: &'p Pod, name: &str) -> Option<&'p ContainerStatus> {
     let lists = [&pod.status.container_statuses, &pod.status.ephemeral_container_statuses];
     lists.into_iter().flatten().flatten().find(|status| status.name == name)
 }
 
-/// All that the container has written.
-fn log(session: &mut Session<'_>, pod: &ObjectKey, name: &str) -> Result<(), Failure> {
+fn print_log(session: &mut Session<'_>, pod: &ObjectKey, name: &str) -> Result<(), Failure> {
     let options = LogOptions { container: Some(name.into()), ..LogOptions::default() };
     let request = session.request(Verb::Get, Kind::Pod, &pod.namespace).named(pod.name.clone());
     let handle = session.send(request.part(Subresource::Log).body(Body::Log(options)));
-    exec::follow(session, handle)
+    exec::stream_output(session, handle)
 }

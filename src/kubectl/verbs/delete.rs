@@ -1,18 +1,17 @@
-//! `kubectl delete`: asks for objects to go, and waits until they are gone.
+//! `kubectl delete`, including the wait for the deletion to complete.
 //!
 //! Source: `kubectl/pkg/cmd/delete/delete.go`, `kubectl/pkg/cmd/wait/delete.go`.
 
 use crate::failure::Failure;
 use crate::flags::Flags;
+use crate::journal::{Arrival, Handle};
 use crate::output::DryRun;
-use crate::record::{Arrival, Handle};
 use crate::resources::{self, Selection};
 use crate::session::Session;
 use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Verb, WatchEventKind};
 use podlab_engine::SimDuration;
 use podlab_model::{Meta, ObjectKey};
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -34,20 +33,16 @@ pub const FLAGS: &[&str] = &[
     ":raw",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let grace = grace_period(session, flags)?;
     let propagation = propagation(flags)?;
-    let dry_run = DryRun::of(flags)?;
-    check(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
+    validate(flags)?;
     let selection = resources::select(session, flags, &flags.args, false)?;
     let by_selector = matches!(selection, Selection::Kinds(_));
     let (targets, mut failures) = targets(session, flags, selection)?;
-    let ignores_missing = flags.yes("ignore-not-found") || by_selector && !flags.has("ignore-not-found");
-    let mut gone = Vec::new();
+    let ignores_missing = flags.is_true("ignore-not-found") || by_selector && !flags.has("ignore-not-found");
+    let mut deleted = Vec::new();
     let mut warned = !flags.has("namespace");
     for (key, source) in &targets {
         if !warned && !key.kind.is_namespaced() {
@@ -66,32 +61,32 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {
                     if !(ignores_missing && failure.is(Reason::NotFound)) {
-                        failures.push(failure.from_source("deleting", source));
+                        failures.push(failure.with_source("deleting", source));
                     }
                     continue;
                 }
             }
         };
         session.line(&deleted_line(flags, key, grace, dry_run));
-        gone.push((key.clone(), uid.unwrap_or_default()));
+        deleted.push((key.clone(), uid.unwrap_or_default()));
     }
-    Failure::all(failures)?;
-    if gone.is_empty() {
-        // Those that were named and are missing were found, as far as kubectl is concerned.
+    Failure::aggregate(failures)?;
+    if deleted.is_empty() {
+        // kubectl prints nothing for named objects that are missing.
         if targets.is_empty() {
             session.line("No resources found");
         }
         return Ok(());
     }
-    if flags.not_no("wait") && dry_run == DryRun::None {
-        let timeout = flags.span("timeout").filter(|span| *span != SimDuration::ZERO);
+    if flags.is_true_or_unset("wait") && dry_run == DryRun::None {
+        let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
         let deadline = session.deadline(timeout);
-        return await_all(session, &gone, deadline);
+        return wait_all_deleted(session, &deleted, deadline);
     }
     Ok(())
 }
 
-/// What is to be deleted, and the files that named it.
+/// The objects to delete, each with the file that named it, and the errors from selecting them.
 type Targets = (Vec<(ObjectKey, String)>, Vec<Failure>);
 
 fn targets(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Result<Targets, Failure> {
@@ -110,19 +105,19 @@ fn targets(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Re
     })
 }
 
-fn check(flags: &Flags) -> Result<(), Failure> {
+fn validate(flags: &Flags) -> Result<(), Failure> {
     if let Some(other) = flags.text("output").filter(|&output| output != "name" && !output.is_empty()) {
-        let said = format!("unexpected -o output mode: {other}. We only support '-o name'");
-        return Err(Failure::text_of(said));
+        let message = format!("unexpected -o output mode: {other}. We only support '-o name'");
+        return Err(Failure::client(message));
     }
     for (other, name) in [("selector", "--selector"), ("field-selector", "--field-selector")] {
-        if flags.yes("all") && flags.has(other) {
-            return Err(Failure::text_of(format!("cannot set --all and {name} at the same time")));
+        if flags.is_true("all") && flags.has(other) {
+            return Err(Failure::client(format!("cannot set --all and {name} at the same time")));
         }
     }
-    for unknown in ["raw", "interactive"] {
-        if flags.has(unknown) {
-            return Err(Failure::not_modelled(&format!("delete --{unknown}")));
+    for unsupported in ["raw", "interactive"] {
+        if flags.has(unsupported) {
+            return Err(Failure::not_modelled(&format!("delete --{unsupported}")));
         }
     }
     Ok(())
@@ -130,10 +125,10 @@ fn check(flags: &Flags) -> Result<(), Failure> {
 
 fn grace_period(session: &mut Session<'_>, flags: &Flags) -> Result<Option<i64>, Failure> {
     let mut grace = flags.number("grace-period").unwrap_or(-1);
-    let is_forced = flags.yes("force");
-    if flags.yes("now") {
+    let is_forced = flags.is_true("force");
+    if flags.is_true("now") {
         if grace != -1 {
-            return Err(Failure::text_of("--now and --grace-period cannot be specified together"));
+            return Err(Failure::client("--now and --grace-period cannot be specified together"));
         }
         grace = 1;
     }
@@ -145,8 +140,8 @@ fn grace_period(session: &mut Session<'_>, flags: &Flags) -> Result<Option<i64>,
         grace = 0;
     }
     if is_forced && grace > 0 {
-        let said = "--force and --grace-period greater than 0 cannot be specified together";
-        return Err(Failure::text_of(said));
+        let message = "--force and --grace-period greater than 0 cannot be specified together";
+        return Err(Failure::client(message));
     }
     if is_forced {
         session.warn(
@@ -162,7 +157,7 @@ fn propagation(flags: &Flags) -> Result<Option<Propagation>, Failure> {
         "background" | "true" => Ok(Some(Propagation::Background)),
         "foreground" => Ok(Some(Propagation::Foreground)),
         "orphan" | "false" => Ok(Some(Propagation::Orphan)),
-        other => Err(Failure::text_of(format!(
+        other => Err(Failure::client(format!(
             "invalid cascade value ({other}). Must be \"background\", \"foreground\", or \"orphan\""
         ))),
     }
@@ -173,33 +168,37 @@ fn deleted_line(flags: &Flags, key: &ObjectKey, grace: Option<i64>, dry_run: Dry
     if flags.text("output") == Some("name") {
         return format!("{kind}/{}", key.name);
     }
-    let done = if grace == Some(0) { "force deleted" } else { "deleted" };
+    let operation = if grace == Some(0) { "force deleted" } else { "deleted" };
     let place = if key.kind.is_namespaced() { format!(" from {} namespace", key.namespace) } else { String::new() };
-    format!("{kind} \"{}\" {done}{place}{}", key.name, dry_run.suffix())
+    format!("{kind} \"{}\" {operation}{place}{}", key.name, dry_run.suffix())
 }
 
-/// Waits until all are gone; each wait has what is left of the time.
-fn await_all(session: &mut Session<'_>, gone: &[(ObjectKey, String)], deadline: Option<Handle>) -> Result<(), Failure> {
+/// All objects share one deadline.
+fn wait_all_deleted(
+    session: &mut Session<'_>,
+    deleted: &[(ObjectKey, String)],
+    deadline: Option<Handle>,
+) -> Result<(), Failure> {
     let mut failures = Vec::new();
-    for (key, uid) in gone {
-        match await_gone(session, key, uid, deadline) {
+    for (key, uid) in deleted {
+        match wait_deleted(session, key, uid, deadline) {
             Ok(()) => {}
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => {
                 failures.push(failure);
-                // The time is over for the others too.
+                // The deadline has passed for the remaining objects too.
                 break;
             }
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
 /// Waits until the object with this UID is gone; an empty UID stands for any.
 ///
 /// # Errors
 /// When `deadline` comes first.
-pub fn await_gone(
+pub fn wait_deleted(
     session: &mut Session<'_>,
     key: &ObjectKey,
     uid: &str,
@@ -222,8 +221,8 @@ pub fn await_gone(
                 Arrival::Timer => {
                     session.cancel(watch);
                     let (resource, name) = (key.kind.plural(), &key.name);
-                    let said = format!("timed out waiting for the condition on {resource}/{name}");
-                    return Err(Failure::text_of(said));
+                    let message = format!("timed out waiting for the condition on {resource}/{name}");
+                    return Err(Failure::client(message));
                 }
                 Arrival::Events(events) if events.iter().any(|event| event.kind == WatchEventKind::Deleted) => {
                     session.cancel(watch);

@@ -4,23 +4,18 @@
 
 use crate::failure::Failure;
 use crate::flags::Flags;
-use crate::resources::{self, Found, Selection};
+use crate::resources::{self, FetchedObject, Selection};
 use crate::session::Session;
 use podlab_apiserver::Reason;
 use podlab_model::{Kind, Object, ObjectKey};
-use podlab_printers::describe::needs;
+use podlab_printers::describe::related_queries;
 use podlab_printers::{Related, describe};
 
-/// Its flags.
 pub const FLAGS: &[&str] =
     &["A!all-namespaces", "l:selector", "!show-events", "#chunk-size", "f+filename", "k:kustomize", "R!recursive"];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if flags.args.is_empty() && !crate::manifests::are_named(flags) {
+    if flags.args.is_empty() && !crate::manifests::has_file_flags(flags) {
         session.err(
             "You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported \
              resources.\n\n",
@@ -35,16 +30,16 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let mut found = resources::fetch(session, flags, selection)?;
     let mut by_prefix = false;
     if let Some(key) = single.filter(|_| found.failures.iter().any(|failure| failure.is(Reason::NotFound))) {
-        let named = starting_with(session, &key)?;
+        let named = find_by_prefix(session, &key)?;
         if !named.is_empty() {
             found.failures.clear();
             found.items = named;
             by_prefix = true;
         }
     }
-    // Of one object unless it was said otherwise; of several, and of those that only begin with the name, only when it was said.
+    // By default, events are shown only for a single object that was not matched by prefix.
     let is_one = found.items.len() == 1 && !by_prefix;
-    let with_events = if flags.has("show-events") { flags.yes("show-events") } else { is_one };
+    let with_events = if flags.has("show-events") { flags.is_true("show-events") } else { is_one };
     for (index, item) in found.items.iter().enumerate() {
         let text = description(session, &item.object, with_events)?;
         session.out(&match (by_prefix, index) {
@@ -55,32 +50,29 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     if found.items.is_empty() && found.failures.is_empty() {
         let namespace = session.namespace();
-        let everywhere = flags.yes("all-namespaces") || found.kinds.iter().any(|kind| !kind.is_namespaced());
-        session.err(&if everywhere {
+        let all_namespaces = flags.is_true("all-namespaces") || found.kinds.iter().any(|kind| !kind.is_namespaced());
+        session.err(&if all_namespaces {
             "No resources found\n".to_owned()
         } else {
             format!("No resources found in {namespace} namespace.\n")
         });
     }
-    Failure::all(found.failures)
+    Failure::aggregate(found.failures)
 }
 
 /// The objects whose names begin with the name that was not found.
-fn starting_with(session: &mut Session<'_>, key: &ObjectKey) -> Result<Vec<Found>, Failure> {
+fn find_by_prefix(session: &mut Session<'_>, key: &ObjectKey) -> Result<Vec<FetchedObject>, Failure> {
     let list = session.list(key.kind, &key.namespace, "", "")?;
     let named = list.items.into_iter().filter(|object| object.name().starts_with(&*key.name));
-    Ok(named.map(|object| Found { object, source: String::new() }).collect())
+    Ok(named.map(|object| FetchedObject { object, source: String::new() }).collect())
 }
 
-/// The description of an object, with whatever it needs to know of others.
-///
-/// # Errors
-/// [`Failure::Suspended`] while answers are missing; what the server refuses is left out, as kubectl leaves it out.
+/// Fetches the related objects and describes `object`. As in kubectl, related objects that cannot be read are omitted.
 pub fn description(session: &mut Session<'_>, object: &Object, with_events: bool) -> Result<String, Failure> {
     let mut objects = Vec::new();
-    for need in needs(object).into_iter().filter(|need| with_events || need.kind != Kind::Event) {
+    for need in related_queries(object).into_iter().filter(|need| with_events || need.kind != Kind::Event) {
         if need.name.is_empty() {
-            match session.list(need.kind, &need.namespace, &need.labels, &need.fields) {
+            match session.list(need.kind, &need.namespace, &need.label_selector, &need.field_selector) {
                 Ok(list) => objects.extend(list.items),
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(_) => {}

@@ -1,13 +1,13 @@
-//! `kubectl drain`: a node is closed, then its Pods are asked to leave, all at once.
+//! `kubectl drain`: cordons a node, then evicts its Pods concurrently.
 //!
-//! Source: `kubectl/pkg/drain/`, `kubectl/pkg/cmd/drain/drain.go`. In podlab no Pod belongs to a DaemonSet, since it has none.
+//! Source: `kubectl/pkg/drain/`, `kubectl/pkg/cmd/drain/drain.go`.
 
 use std::collections::BTreeMap;
 
 use crate::failure::Failure;
 use crate::flags::Flags;
+use crate::journal::{Arrival, Handle};
 use crate::output::DryRun;
-use crate::record::{Arrival, Handle};
 use crate::session::Session;
 use podlab_apiserver::{Body, DeleteOptions, Reason, Subresource, Verb};
 use podlab_engine::SimDuration;
@@ -15,7 +15,6 @@ use podlab_model::{Meta, Object, ObjectKey, Pod};
 
 use super::cordon;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "l:selector",
     "!force",
@@ -30,12 +29,12 @@ pub const FLAGS: &[&str] = &[
     "?dry-run=unchanged",
 ];
 
-/// How long a refused eviction rests (`EvictErrorRetryDelay`).
-const RETRY: SimDuration = SimDuration::from_secs(5);
-/// How often kubectl looks whether a Pod is gone.
-const POLL: SimDuration = SimDuration::from_secs(1);
-/// The annotation of a Pod that a kubelet made from a file.
-const MIRROR: &str = "kubernetes.io/config.mirror";
+/// The delay before a rejected eviction is retried (`EvictErrorRetryDelay`).
+const RETRY_DELAY: SimDuration = SimDuration::from_secs(5);
+/// How often kubectl checks whether a Pod is gone.
+const POLL_INTERVAL: SimDuration = SimDuration::from_secs(1);
+/// Marks the mirror Pod of a static Pod.
+const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 const STORAGE_FATAL: &str = "Pods with local storage (use --delete-emptydir-data to override)";
 const STORAGE_WARNING: &str = "deleting Pods with local storage";
@@ -44,24 +43,20 @@ const UNMANAGED_WARNING: &str = "deleting Pods that declare no controller";
 const DAEMON_FATAL: &str = "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)";
 const DAEMON_WARNING: &str = "ignoring DaemonSet-managed Pods";
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let nodes = cordon::nodes(session, flags, "drain")?;
-    cordon::set(session, flags, &nodes, true)?;
-    let dry_run = DryRun::of(flags)?;
+    let nodes = cordon::fetch_nodes(session, flags, "drain")?;
+    cordon::set_unschedulable(session, flags, &nodes, true)?;
+    let dry_run = DryRun::from_flags(flags)?;
     let (mut fatal, mut remaining) = (Vec::new(), Vec::new());
     for node in &nodes {
         let name = node.name();
-        match empty(session, flags, name, dry_run) {
+        match drain_node(session, flags, name, dry_run) {
             Ok(()) => session.line(&format!("node/{name} drained{}", dry_run.suffix())),
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => {
-                let said = bracketed(&failure);
+                let message = aggregate_message(&failure);
                 session.err_line(&format!(
-                    "error: unable to drain node {name:?} due to error: {said}, continuing command..."
+                    "error: unable to drain node {name:?} due to error: {message}, continuing command..."
                 ));
                 fatal.push(failure);
                 remaining.push(name);
@@ -77,7 +72,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     // Nested lists of errors are printed one to a line, without `error: `.
     let flat = fatal.into_iter().flat_map(|failure| match failure {
-        Failure::Many(failures) => failures,
+        Failure::Aggregate(failures) => failures,
         other => vec![other],
     });
     let lines: Vec<String> = flat.map(|failure| failure.message()).collect();
@@ -85,18 +80,18 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 /// One error as it is, several in brackets.
-fn bracketed(failure: &Failure) -> String {
+fn aggregate_message(failure: &Failure) -> String {
     match failure {
-        Failure::Many(failures) => {
+        Failure::Aggregate(failures) => {
             format!("[{}]", failures.iter().map(Failure::message).collect::<Vec<_>>().join(", "))
         }
         other => other.message(),
     }
 }
 
-/// Asks all Pods of a node to leave, and waits until they have.
-fn empty(session: &mut Session<'_>, flags: &Flags, node: &str, dry_run: DryRun) -> Result<(), Failure> {
-    let pods = leaving(session, flags, node, true)?;
+/// Evicts the node's Pods and waits until they are gone.
+fn drain_node(session: &mut Session<'_>, flags: &Flags, node: &str, dry_run: DryRun) -> Result<(), Failure> {
+    let pods = pods_to_evict(session, flags, node, true)?;
     if dry_run != DryRun::None {
         for pod in &pods {
             let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
@@ -108,102 +103,111 @@ fn empty(session: &mut Session<'_>, flags: &Flags, node: &str, dry_run: DryRun) 
     if matches!(failure, Failure::Suspended) {
         return Err(failure);
     }
-    let pending = leaving(session, flags, node, false)?;
+    let pending = pods_to_evict(session, flags, node, false)?;
     if !pending.is_empty() {
-        let said = bracketed(&failure);
-        session.err_line(&format!("There are pending pods in node {node:?} when an error occurred: {said}"));
+        let message = aggregate_message(&failure);
+        session.err_line(&format!("There are pending pods in node {node:?} when an error occurred: {message}"));
         pending.iter().for_each(|pod| session.err_line(&format!("pod/{}", pod.metadata.name())));
     }
     Err(failure)
 }
 
-/// What becomes of a Pod.
-enum Fate {
-    Leaves,
-    LeavesWarned(&'static str),
-    StaysWarned(&'static str),
-    Stays,
-    Refused(&'static str),
+/// The verdict of the drain filters on a Pod.
+enum DrainAction {
+    Evict,
+    EvictWithWarning(&'static str),
+    SkipWithWarning(&'static str),
+    Skip,
+    Error(&'static str),
 }
 
-/// The Pods of the node that are to leave.
-fn leaving(session: &mut Session<'_>, flags: &Flags, node: &str, says: bool) -> Result<Vec<Pod>, Failure> {
+fn pods_to_evict(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    node: &str,
+    print_warnings: bool,
+) -> Result<Vec<Pod>, Failure> {
     let fields = format!("spec.nodeName={node}");
     let labels = flags.text_or_empty("pod-selector").to_owned();
     let list = session.list(podlab_model::Kind::Pod, "", &labels, &fields)?;
-    let (mut leaving, mut warned, mut refused) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+    let (mut to_evict, mut warned, mut refused) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
     for pod in list.items.iter().filter_map(Object::get::<Pod>) {
         let key = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
-        let (fate, goes) = match fate(pod, flags) {
-            Fate::Leaves => (None, true),
-            Fate::LeavesWarned(why) => (Some((&mut warned, why)), true),
-            Fate::StaysWarned(why) => (Some((&mut warned, why)), false),
-            Fate::Stays => (None, false),
-            Fate::Refused(why) => (Some((&mut refused, why)), false),
+        let (notice, should_evict) = match drain_action(pod, flags) {
+            DrainAction::Evict => (None, true),
+            DrainAction::EvictWithWarning(why) => (Some((&mut warned, why)), true),
+            DrainAction::SkipWithWarning(why) => (Some((&mut warned, why)), false),
+            DrainAction::Skip => (None, false),
+            DrainAction::Error(why) => (Some((&mut refused, why)), false),
         };
-        if let Some((list, why)) = fate {
+        if let Some((list, why)) = notice {
             list.entry(why).or_insert_with(Vec::new).push(key);
         }
-        if goes {
-            leaving.push((**pod).clone());
+        if should_evict {
+            to_evict.push((**pod).clone());
         }
     }
-    let order = |list: &BTreeMap<&str, Vec<String>>| {
+    let format_groups = |list: &BTreeMap<&str, Vec<String>>| {
         // In the order of the filters.
         let known = [STORAGE_FATAL, UNMANAGED_FATAL, DAEMON_FATAL, STORAGE_WARNING, UNMANAGED_WARNING, DAEMON_WARNING];
-        let said = known.iter().filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
-        said.collect::<Vec<String>>()
+        let message = known.iter().filter_map(|why| list.get(why).map(|pods| format!("{why}: {}", pods.join(", "))));
+        message.collect::<Vec<String>>()
     };
-    Failure::all(order(&refused).into_iter().map(|said| Failure::text_of(format!("cannot delete {said}"))).collect())?;
-    let warnings = order(&warned);
-    if !warnings.is_empty() && says {
+    Failure::aggregate(
+        format_groups(&refused)
+            .into_iter()
+            .map(|message| Failure::client(format!("cannot delete {message}")))
+            .collect(),
+    )?;
+    let warnings = format_groups(&warned);
+    if !warnings.is_empty() && print_warnings {
         session.warn(&warnings.join("; "));
     }
-    Ok(leaving)
+    Ok(to_evict)
 }
 
-fn fate(pod: &Pod, flags: &Flags) -> Fate {
-    if pod.metadata.annotation(MIRROR).is_some() {
-        return Fate::Stays;
+fn drain_action(pod: &Pod, flags: &Flags) -> DrainAction {
+    if pod.metadata.annotation(MIRROR_ANNOTATION).is_some() {
+        return DrainAction::Skip;
     }
     if let (Some(limit), true) = (flags.number("skip-wait-for-delete-timeout"), pod.metadata.is_terminating())
         && limit > 0
     {
-        return Fate::Stays;
+        return DrainAction::Skip;
     }
     if pod.is_terminal() {
-        return Fate::Leaves;
+        return DrainAction::Evict;
     }
     let controller = pod.metadata.controller();
     if controller.is_some_and(|owner| owner.kind == "DaemonSet") {
-        return if flags.yes("ignore-daemonsets") {
-            Fate::StaysWarned(DAEMON_WARNING)
+        return if flags.is_true("ignore-daemonsets") {
+            DrainAction::SkipWithWarning(DAEMON_WARNING)
         } else {
-            Fate::Refused(DAEMON_FATAL)
+            DrainAction::Error(DAEMON_FATAL)
         };
     }
     let has_storage = pod.spec.volumes.iter().flatten().any(|volume| volume.empty_dir.is_some());
-    if has_storage && !flags.yes("delete-emptydir-data") {
-        return Fate::Refused(STORAGE_FATAL);
+    if has_storage && !flags.is_true("delete-emptydir-data") {
+        return DrainAction::Error(STORAGE_FATAL);
     }
-    match (controller.is_some(), flags.yes("force")) {
-        (true, _) if has_storage => Fate::LeavesWarned(STORAGE_WARNING),
-        (true, _) => Fate::Leaves,
-        (false, true) => Fate::LeavesWarned(UNMANAGED_WARNING),
-        (false, false) => Fate::Refused(UNMANAGED_FATAL),
+    match (controller.is_some(), flags.is_true("force")) {
+        (true, _) if has_storage => DrainAction::EvictWithWarning(STORAGE_WARNING),
+        (true, _) => DrainAction::Evict,
+        (false, true) => DrainAction::EvictWithWarning(UNMANAGED_WARNING),
+        (false, false) => DrainAction::Error(UNMANAGED_FATAL),
     }
 }
 
-/// How far the leaving of one Pod has come; the handle is what it waits for.
+/// The progress of one eviction.
 enum Stage {
     Evicting,
-    Resting,
-    Looking,
-    Pausing,
+    AwaitingRetry,
+    Polling,
+    AwaitingPoll,
 }
 
-/// A Pod on its way out.
-struct Leaver {
+/// An eviction in progress; `handle` is the request or timer that it waits for.
+struct Eviction {
     key: ObjectKey,
     uid: String,
     stage: Stage,
@@ -214,53 +218,53 @@ fn evict_all(session: &mut Session<'_>, flags: &Flags, pods: &[Pod]) -> Result<(
     if pods.is_empty() {
         return Ok(());
     }
-    let timeout = flags.span("timeout").filter(|span| *span != SimDuration::ZERO);
+    let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
     let deadline = session.deadline(timeout);
-    let mut is_late = false;
-    let mut leavers = Vec::new();
+    let mut is_timed_out = false;
+    let mut evictions = Vec::new();
     for pod in pods {
         let key = ObjectKey::new(podlab_model::Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
         let handle = evict(session, flags, &key);
-        leavers.push(Leaver { key, uid: pod.metadata.uid().to_owned(), stage: Stage::Evicting, handle });
+        evictions.push(Eviction { key, uid: pod.metadata.uid().to_owned(), stage: Stage::Evicting, handle });
     }
     let mut failures = Vec::new();
-    while !leavers.is_empty() {
+    while !evictions.is_empty() {
         let handles: Vec<Handle> =
-            leavers.iter().map(|leaver| leaver.handle).chain(deadline.filter(|_| !is_late)).collect();
+            evictions.iter().map(|eviction| eviction.handle).chain(deadline.filter(|_| !is_timed_out)).collect();
         let (handle, arrival) = session.next(&handles)?;
         if Some(handle) == deadline {
-            is_late = true;
-            let waits = |leaver: &Leaver| matches!(leaver.stage, Stage::Looking | Stage::Pausing);
-            for leaver in leavers.extract_if(.., |leaver| waits(leaver)) {
-                let (name, namespace) = (&leaver.key.name, &leaver.key.namespace);
-                failures.push(Failure::text_of(format!(
+            is_timed_out = true;
+            let waits = |eviction: &Eviction| matches!(eviction.stage, Stage::Polling | Stage::AwaitingPoll);
+            for eviction in evictions.extract_if(.., |eviction| waits(eviction)) {
+                let (name, namespace) = (&eviction.key.name, &eviction.key.namespace);
+                failures.push(Failure::client(format!(
                     "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: context deadline exceeded"
                 )));
             }
             continue;
         }
-        let Some(place) = leavers.iter().position(|leaver| leaver.handle == handle) else { continue };
-        let late = if is_late { timeout } else { None };
-        match step(session, flags, &mut leavers[place], &arrival, late) {
+        let Some(index) = evictions.iter().position(|eviction| eviction.handle == handle) else { continue };
+        let expired_timeout = if is_timed_out { timeout } else { None };
+        match advance(session, flags, &mut evictions[index], &arrival, expired_timeout) {
             Ok(true) => {
-                leavers.remove(place);
+                evictions.remove(index);
             }
             Ok(false) => {}
             Err(failure) => {
                 failures.push(failure);
-                leavers.remove(place);
+                evictions.remove(index);
             }
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
-/// Sends an eviction, and says so.
+/// Prints `evicting pod` and sends the eviction.
 fn evict(session: &mut Session<'_>, flags: &Flags, key: &ObjectKey) -> Handle {
     session.line(&format!("evicting pod {}/{}", key.namespace, key.name));
     let grace_period_seconds = flags.number("grace-period").filter(|&grace| grace >= 0);
     let options = DeleteOptions { grace_period_seconds, ..DeleteOptions::default() };
-    let is_delete = flags.yes("disable-eviction");
+    let is_delete = flags.is_true("disable-eviction");
     let verb = if is_delete { Verb::Delete } else { Verb::Create };
     let mut request = session.request(verb, key.kind, &key.namespace).named(key.name.clone());
     if !is_delete {
@@ -269,57 +273,58 @@ fn evict(session: &mut Session<'_>, flags: &Flags, key: &ObjectKey) -> Handle {
     session.send(request.body(Body::Delete(options)))
 }
 
-/// Goes on with one Pod; whether it is gone.
-fn step(
+/// Handles a reply for one eviction. Returns whether the Pod is gone.
+fn advance(
     session: &mut Session<'_>,
     flags: &Flags,
-    leaver: &mut Leaver,
+    eviction: &mut Eviction,
     arrival: &Arrival,
-    late: Option<SimDuration>,
+    expired_timeout: Option<SimDuration>,
 ) -> Result<bool, Failure> {
-    let (name, namespace) = (leaver.key.name.clone(), leaver.key.namespace.clone());
-    match (&leaver.stage, arrival) {
+    let (name, namespace) = (eviction.key.name.clone(), eviction.key.namespace.clone());
+    match (&eviction.stage, arrival) {
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::NotFound) => return Ok(true),
         (Stage::Evicting, Arrival::Outcome(Err(status))) if status.is(Reason::TooManyRequests) => {
-            let said = &status.message;
+            let message = &status.message;
             session.err_line(&format!(
-                "error when evicting pods/{name:?} -n {namespace:?} (will retry after {RETRY}): {said}"
+                "error when evicting pods/{name:?} -n {namespace:?} (will retry after {RETRY_DELAY}): {message}"
             ));
-            (leaver.stage, leaver.handle) = (Stage::Resting, session.timer(RETRY));
+            (eviction.stage, eviction.handle) = (Stage::AwaitingRetry, session.timer(RETRY_DELAY));
         }
         (Stage::Evicting, Arrival::Outcome(Err(status))) => {
-            let said = format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
-            return Err(Failure::text_of(said));
+            let message = format!("error when evicting pods/{name:?} -n {namespace:?}: {}", status.message);
+            return Err(Failure::client(message));
         }
-        (Stage::Resting, _) if late.is_some() => {
+        (Stage::AwaitingRetry, _) if expired_timeout.is_some() => {
             session.line(&format!("evicting pod {namespace}/{name}"));
-            let span = late.unwrap_or_default();
-            let said = format!("error when evicting pods/{name:?} -n {namespace:?}: global timeout reached: {span}");
-            return Err(Failure::text_of(said));
+            let duration = expired_timeout.unwrap_or_default();
+            let message =
+                format!("error when evicting pods/{name:?} -n {namespace:?}: global timeout reached: {duration}");
+            return Err(Failure::client(message));
         }
-        (Stage::Resting, _) => {
-            let key = leaver.key.clone();
-            (leaver.stage, leaver.handle) = (Stage::Evicting, evict(session, flags, &key));
+        (Stage::AwaitingRetry, _) => {
+            let key = eviction.key.clone();
+            (eviction.stage, eviction.handle) = (Stage::Evicting, evict(session, flags, &key));
         }
-        (Stage::Looking, Arrival::Outcome(Ok(response)))
-            if response.object().is_some_and(|object| object.meta().uid() == leaver.uid) =>
+        (Stage::Polling, Arrival::Outcome(Ok(response)))
+            if response.object().is_some_and(|object| object.meta().uid() == eviction.uid) =>
         {
-            (leaver.stage, leaver.handle) = (Stage::Pausing, session.timer(POLL));
+            (eviction.stage, eviction.handle) = (Stage::AwaitingPoll, session.timer(POLL_INTERVAL));
         }
-        (Stage::Looking, Arrival::Outcome(Err(status))) if !status.is(Reason::NotFound) => {
-            let said = &status.message;
-            return Err(Failure::text_of(format!(
-                "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: {said}"
+        (Stage::Polling, Arrival::Outcome(Err(status))) if !status.is(Reason::NotFound) => {
+            let message = &status.message;
+            return Err(Failure::client(format!(
+                "error when waiting for pod {name:?} in namespace {namespace:?} to terminate: {message}"
             )));
         }
-        (Stage::Looking, _) => {
-            let done = if flags.yes("disable-eviction") { "deleted" } else { "evicted" };
-            session.line(&format!("pod/{name} {done}"));
+        (Stage::Polling, _) => {
+            let operation = if flags.is_true("disable-eviction") { "deleted" } else { "evicted" };
+            session.line(&format!("pod/{name} {operation}"));
             return Ok(true);
         }
-        (Stage::Evicting | Stage::Pausing, _) => {
-            let request = session.request(Verb::Get, leaver.key.kind, &namespace).named(name);
-            (leaver.stage, leaver.handle) = (Stage::Looking, session.send(request));
+        (Stage::Evicting | Stage::AwaitingPoll, _) => {
+            let request = session.request(Verb::Get, eviction.key.kind, &namespace).named(name);
+            (eviction.stage, eviction.handle) = (Stage::Polling, session.send(request));
         }
     }
     Ok(false)

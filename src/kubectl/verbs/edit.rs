@@ -1,4 +1,4 @@
-//! `kubectl edit`: an object as text, changed by hand, and sent as the difference.
+//! `kubectl edit`: opens an object's YAML in the editor and sends the changes as a patch.
 //!
 //! Source: `kubectl/pkg/cmd/util/editor/editoptions.go`.
 
@@ -7,14 +7,13 @@ use serde_json::Value;
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::output::{self, DryRun, Format};
-use crate::resources::Found;
+use crate::resources::FetchedObject;
 use crate::session::Session;
 use podlab_model::yaml;
 use podlab_printers::manifest as printed;
 
 use super::change;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -28,22 +27,17 @@ pub const FLAGS: &[&str] = &[
     ":field-manager",
 ];
 
-/// What stands above the object.
 const HEADER: &str = "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will \
                       abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant \
                       failures.\n#\n";
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    change::part(flags)?;
+    change::subresource(flags)?;
     let selection = crate::resources::select(session, flags, &flags.args, true)?;
     let found = crate::resources::fetch(session, flags, selection)?;
-    Failure::all(found.failures.clone())?;
+    Failure::aggregate(found.failures.clone())?;
     if found.items.is_empty() {
-        return Err(Failure::text_of("edit cancelled, no objects found"));
+        return Err(Failure::client("edit cancelled, no objects found"));
     }
     // kubectl opens one file for all of them; here each has its own, one after the other.
     for item in &found.items {
@@ -52,55 +46,57 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     Ok(())
 }
 
-fn edit(session: &mut Session<'_>, flags: &Flags, item: &Found) -> Result<(), Failure> {
+fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Result<(), Failure> {
     let original = printed::value(&item.object);
     let text = yaml::write(&original);
-    let mut shown = format!("{HEADER}{text}");
+    let mut buffer = format!("{HEADER}{text}");
     let mut is_reopened = false;
     loop {
-        let saved = session.edit(&shown)?.unwrap_or_else(|| shown.clone());
+        let saved = session.edit(&buffer)?.unwrap_or_else(|| buffer.clone());
         let body: String = saved.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect();
         if body.trim().is_empty() {
             session.err_line("Edit cancelled, saved file was empty.");
             return Ok(());
         }
-        if saved == shown {
+        if saved == buffer {
             if is_reopened {
-                return Err(Failure::text_of("Edit cancelled, no valid changes were saved."));
+                return Err(Failure::client("Edit cancelled, no valid changes were saved."));
             }
             session.err_line("Edit cancelled, no changes made.");
             return Ok(());
         }
-        let problem = match parse(&body, &original) {
-            Err(problem) => format!("# The edited file had a syntax error: {problem}\n#\n"),
+        let error = match parse(&body, &original) {
+            Err(error) => format!("# The edited file had a syntax error: {error}\n#\n"),
             Ok(edited) if edited == original => {
                 session.err_line("Edit cancelled, no changes made.");
                 return Ok(());
             }
-            Ok(edited) => match change::send_to(session, &item.object, change::part(flags)?, &edited, DryRun::None) {
-                Ok(value) => {
-                    let done = if value.is_some() { "edited" } else { "skipped" };
-                    let value = value.unwrap_or(edited);
-                    return output::changed(
-                        session,
-                        &Format::of(flags)?,
-                        item.object.kind(),
-                        &value,
-                        done,
-                        DryRun::None,
-                    );
+            Ok(edited) => {
+                match change::send_diff_to(session, &item.object, change::subresource(flags)?, &edited, DryRun::None) {
+                    Ok(value) => {
+                        let operation = if value.is_some() { "edited" } else { "skipped" };
+                        let value = value.unwrap_or(edited);
+                        return output::print_changed(
+                            session,
+                            &Format::from_flags(flags)?,
+                            item.object.kind(),
+                            &value,
+                            operation,
+                            DryRun::None,
+                        );
+                    }
+                    Err(Failure::Suspended) => return Err(Failure::Suspended),
+                    Err(failure) => {
+                        let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
+                        session.err(&format!("error: {name} is invalid\n"));
+                        let lines: String = failure.stderr_text().lines().map(|line| format!("# {line}\n")).collect();
+                        format!("# {name} was not valid:\n{lines}#\n")
+                    }
                 }
-                Err(Failure::Suspended) => return Err(Failure::Suspended),
-                Err(failure) => {
-                    let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
-                    session.err(&format!("error: {name} is invalid\n"));
-                    let lines: String = failure.text().lines().map(|line| format!("# {line}\n")).collect();
-                    format!("# {name} was not valid:\n{lines}#\n")
-                }
-            },
+            }
         };
         is_reopened = true;
-        shown = format!("{HEADER}{problem}{body}");
+        buffer = format!("{HEADER}{error}{body}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! `kubectl events`: what happened, in the order of time.
+//! `kubectl events`: lists Events in chronological order.
 //!
 //! Source: `kubectl/pkg/cmd/events/events.go`.
 
@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use crate::failure::Failure;
 use crate::flags::Flags;
+use crate::journal::Arrival;
 use crate::output::{self, Format};
-use crate::record::Arrival;
 use crate::resources;
 use crate::session::Session;
 use podlab_apiserver::WatchEventKind;
@@ -18,30 +18,24 @@ use podlab_printers::describe::event_age;
 use podlab_printers::manifest as printed;
 use podlab_printers::tabwriter::TableWriter;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &["A!all-namespaces", ":for", "+types", "w!watch", "!no-headers", "o:output", "#chunk-size"];
 
-/// The two types that there are.
-const TYPES: [&str; 2] = ["Normal", "Warning"];
+const EVENT_TYPES: [&str; 2] = ["Normal", "Warning"];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let format = Format::of(flags)?;
+    let format = Format::from_flags(flags)?;
     let types: Vec<String> = flags.list("types").into_iter().map(str::to_owned).collect();
-    if types.iter().any(|given| !TYPES.iter().any(|known| known.eq_ignore_ascii_case(given))) {
-        return Err(Failure::text_of("valid --types are Normal or Warning"));
+    if types.iter().any(|given| !EVENT_TYPES.iter().any(|known| known.eq_ignore_ascii_case(given))) {
+        return Err(Failure::client("valid --types are Normal or Warning"));
     }
-    let everywhere = flags.yes("all-namespaces");
-    let namespace = if everywhere { "".into() } else { session.namespace() };
+    let all_namespaces = flags.is_true("all-namespaces");
+    let namespace = if all_namespaces { "".into() } else { session.namespace() };
     let fields = match flags.text("for") {
         None => String::new(),
         Some(target) => {
-            let wrong = || Failure::text_of("--for must be in resource/name form");
-            let (word, name) = target.split_once('/').ok_or_else(wrong)?;
-            format!("involvedObject.kind={},involvedObject.name={name}", resources::kind(word)?.name())
+            let invalid = || Failure::client("--for must be in resource/name form");
+            let (word, name) = target.split_once('/').ok_or_else(invalid)?;
+            format!("involvedObject.kind={},involvedObject.name={name}", resources::builtin_kind(word)?.name())
         }
     };
     let is_wanted = |event: &Event| {
@@ -51,27 +45,27 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let list = session.list(Kind::Event, &namespace, "", &fields)?;
     let events = list.items.iter().filter_map(Object::get::<Event>).filter(|event| is_wanted(event));
     let mut events: Vec<Arc<Event>> = events.cloned().collect();
-    let is_watch = flags.yes("watch");
+    let is_watch = flags.is_true("watch");
     if events.is_empty() && !is_watch {
-        session.err_line(&match everywhere {
+        session.err_line(&match all_namespaces {
             true => "No events found.".to_owned(),
             false => format!("No events found in {namespace} namespace."),
         });
         return Ok(());
     }
-    events.sort_by_key(|event| time_of(event));
+    events.sort_by_key(|event| last_seen(event));
     if !format.is_human() {
         let values = events.iter().map(|event| printed::value(&Object::Event(Arc::clone(event)))).collect();
         return output::print(session, &format, Kind::Event, &printed::list(values));
     }
     let now = session.now();
     let mut rows: Vec<Vec<String>> = Vec::new();
-    if !flags.yes("no-headers") {
-        let namespace = everywhere.then_some("NAMESPACE");
+    if !flags.is_true("no-headers") {
+        let namespace = all_namespaces.then_some("NAMESPACE");
         let headers = namespace.into_iter().chain(["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"]);
         rows.push(headers.map(str::to_owned).collect());
     }
-    rows.extend(events.iter().map(|event| row(event, everywhere, now)));
+    rows.extend(events.iter().map(|event| row(event, all_namespaces, now)));
     let mut table = TableWriter::new();
     let text = table.rows(&rows);
     session.out(&text);
@@ -79,44 +73,44 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Ok(());
     }
     let handle = session.watch(Kind::Event, &namespace, ["", &fields], Some(list.revision))?;
-    let mut table = session.restore().unwrap_or(table);
+    let mut table = session.restore_checkpoint().unwrap_or(table);
     loop {
         let (_, arrival) = session.next(&[handle])?;
         match &*arrival {
-            Arrival::Events(happened) => {
-                let live =
-                    happened.iter().filter(|one| matches!(one.kind, WatchEventKind::Added | WatchEventKind::Modified));
+            Arrival::Events(watch_events) => {
+                let live = watch_events
+                    .iter()
+                    .filter(|one| matches!(one.kind, WatchEventKind::Added | WatchEventKind::Modified));
                 let events = live.filter_map(|one| one.object.get::<Event>()).filter(|event| is_wanted(event));
                 let now = session.now();
-                let rows: Vec<Vec<String>> = events.map(|event| row(event, everywhere, now)).collect();
+                let rows: Vec<Vec<String>> = events.map(|event| row(event, all_namespaces, now)).collect();
                 let text = table.rows(&rows);
                 session.out(&text);
             }
-            Arrival::Closed(Some(status)) => return Err(Failure::status(status)),
+            Arrival::Closed(Some(status)) => return Err(Failure::from_status(status)),
             _ => return Ok(()),
         }
-        session.save(&table);
+        session.save_checkpoint(&table);
     }
 }
 
-fn row(event: &Event, everywhere: bool, now: SimTime) -> Vec<String> {
+fn row(event: &Event, all_namespaces: bool, now: SimTime) -> Vec<String> {
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
-    let about = &event.involved_object;
+    let involved = &event.involved_object;
     let mut row = vec![
         event_age(event, now),
         text(&event.type_),
         text(&event.reason),
-        format!("{}/{}", text(&about.kind), text(&about.name)),
+        format!("{}/{}", text(&involved.kind), text(&involved.name)),
         text(&event.message).trim().to_owned(),
     ];
-    if everywhere {
+    if all_namespaces {
         row.insert(0, event.metadata.namespace().to_owned());
     }
     row
 }
 
-/// When it last happened.
-fn time_of(event: &Event) -> Option<jiff::Timestamp> {
+fn last_seen(event: &Event) -> Option<jiff::Timestamp> {
     let series = event.series.as_ref().and_then(|series| series.last_observed_time.as_ref()).map(|at| at.0);
     let last = event.last_timestamp.as_ref().map(|at| at.0);
     series.or(last).or_else(|| event.event_time.as_ref().map(|at| at.0))

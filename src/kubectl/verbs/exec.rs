@@ -1,4 +1,4 @@
-//! `kubectl exec`: a command in a container that is there already.
+//! `kubectl exec`: runs a command in a running container.
 //!
 //! Source: `kubectl/pkg/cmd/exec/exec.go`.
 
@@ -6,74 +6,67 @@ use std::sync::Arc;
 
 use crate::failure::Failure;
 use crate::flags::Flags;
-use crate::record::{Arrival, Handle};
+use crate::journal::{Arrival, Handle};
 use crate::session::Session;
 use podlab_apiserver::{Body, ExecOptions, Payload, StreamChunk, Subresource, Verb};
 use podlab_model::{Kind, Meta};
 
-use super::{containers, pods_of};
+use super::{containers, target_pods};
 
-/// Its flags.
 pub const FLAGS: &[&str] =
     &["c:container", "i!stdin", "t!tty", "q!quiet", "f+filename", "k:kustomize", "~pod-running-timeout"];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words; the exit code is that of the command.
+/// Exits with the remote command's exit code.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let dash = flags.dash.unwrap_or(flags.args.len());
     if flags.dash.is_none() && flags.args.len() > 1 {
-        let said = "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead";
-        return Err(Failure::usage("exec", said));
+        let message = "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead";
+        return Err(Failure::usage("exec", message));
     }
-    let (words, command) = flags.args.split_at(dash);
-    let Some(word) = words.first() else {
-        return Err(Failure::text_of("pod, type/name or --filename must be specified"));
+    let (targets, command) = flags.args.split_at(dash);
+    let Some(target) = targets.first() else {
+        return Err(Failure::client("pod, type/name or --filename must be specified"));
     };
     if command.is_empty() {
-        return Err(Failure::text_of("you must specify at least one command for the container"));
+        return Err(Failure::client("you must specify at least one command for the container"));
     }
-    let key = pods_of::key(session, word)?;
+    let key = target_pods::parse_key(session, target)?;
     let object = session.get(&key)?;
-    let pods = pods_of::of(session, &object, "attach to")?;
-    let Some(pod) = pods_of::best(pods) else { return Err(Failure::text_of("no Pod is there to run it in")) };
+    let pods = target_pods::for_object(session, &object, "attach to")?;
+    let Some(pod) = target_pods::best(pods) else { return Err(Failure::client("no Pod is there to run it in")) };
     if pod.is_terminal() {
         let phase = pod.phase();
-        let said = format!("cannot exec into a container in a completed pod; current phase is {phase}");
-        return Err(Failure::text_of(said));
+        let message = format!("cannot exec into a container in a completed pod; current phase is {phase}");
+        return Err(Failure::client(message));
     }
-    let container = containers::choose(session, &pod, flags.text("container"), flags.yes("quiet"))?;
-    let has_terminal = flags.yes("tty") && session.workspace().has_terminal;
-    if flags.yes("tty") && !has_terminal {
+    let container = containers::choose(session, &pod, flags.text("container"), flags.is_true("quiet"))?;
+    let has_terminal = flags.is_true("tty") && session.workspace().has_terminal;
+    if flags.is_true("tty") && !has_terminal {
         session.err_line("Unable to use a TTY - input is not a terminal or the right kind of file");
     }
     let options = ExecOptions {
         container: Some(container.as_str().into()),
-        command: command.iter().map(|word| Arc::from(word.as_str())).collect(),
-        stdin: session.workspace().stdin.clone().filter(|_| flags.yes("stdin")),
+        command: command.iter().map(|target| Arc::from(target.as_str())).collect(),
+        stdin: session.workspace().stdin.clone().filter(|_| flags.is_true("stdin")),
         live: has_terminal,
-        takes_stdin: has_terminal && flags.yes("stdin"),
+        takes_stdin: has_terminal && flags.is_true("stdin"),
         tty: has_terminal,
     };
     let request = session.request(Verb::Create, Kind::Pod, pod.metadata.namespace()).named(pod.metadata.name());
     let handle = session.send(request.part(Subresource::Exec).body(Body::Exec(options)));
-    follow(session, handle)
+    stream_output(session, handle)
 }
 
 /// Prints what a command or a container writes until it ends.
-///
-/// # Errors
-/// As [`run`].
-pub(super) fn follow(session: &mut Session<'_>, handle: Handle) -> Result<(), Failure> {
-    // Every key at a terminal has its echo.
-    session.restore::<()>();
+pub(super) fn stream_output(session: &mut Session<'_>, handle: Handle) -> Result<(), Failure> {
+    // At a terminal every keystroke is echoed in a chunk, so checkpoint the loop.
+    session.restore_checkpoint::<()>();
     loop {
-        let chunk = piece(session, handle)?;
+        let chunk = next_chunk(session, handle)?;
         session.out(&chunk.stdout_text());
         session.err(&chunk.stderr_text());
         match chunk.exit_code {
-            None => session.save(&()),
+            None => session.save_checkpoint(&()),
             Some(0) => return Ok(()),
             Some(code) => {
                 session.err_line(&format!("command terminated with exit code {code}"));
@@ -83,14 +76,11 @@ pub(super) fn follow(session: &mut Session<'_>, handle: Handle) -> Result<(), Fa
     }
 }
 
-/// What a command writes to its standard output, and how it ends.
-///
-/// # Errors
-/// As [`run`].
-pub(super) fn collect(session: &mut Session<'_>, handle: Handle) -> Result<(Vec<u8>, i32), Failure> {
+/// Returns a command's standard output and exit code.
+pub(super) fn collect_output(session: &mut Session<'_>, handle: Handle) -> Result<(Vec<u8>, i32), Failure> {
     let mut bytes = Vec::new();
     loop {
-        let chunk = piece(session, handle)?;
+        let chunk = next_chunk(session, handle)?;
         bytes.extend_from_slice(&chunk.stdout);
         session.err(&chunk.stderr_text());
         if let Some(code) = chunk.exit_code {
@@ -99,11 +89,11 @@ pub(super) fn collect(session: &mut Session<'_>, handle: Handle) -> Result<(Vec<
     }
 }
 
-/// The next piece of what a command writes; the last one has its exit code.
-fn piece(session: &mut Session<'_>, handle: Handle) -> Result<StreamChunk, Failure> {
+/// The last chunk carries the exit code.
+fn next_chunk(session: &mut Session<'_>, handle: Handle) -> Result<StreamChunk, Failure> {
     let (_, arrival) = session.next(&[handle])?;
     match &*arrival {
-        Arrival::Outcome(Err(status)) => Err(refused(status)),
+        Arrival::Outcome(Err(status)) => Err(upgrade_error(status)),
         Arrival::Outcome(Ok(response)) => match &response.payload {
             Payload::Stream(chunk) => Ok(chunk.clone()),
             _ => Ok(StreamChunk::default()),
@@ -113,10 +103,10 @@ fn piece(session: &mut Session<'_>, handle: Handle) -> Result<StreamChunk, Failu
     }
 }
 
-/// A connection that was not upgraded is no answer of the API: kubectl prints its text as an error of its own.
-fn refused(status: &podlab_apiserver::Status) -> Failure {
+/// kubectl prints a failed connection upgrade as a client-side error, not as an API error.
+fn upgrade_error(status: &podlab_apiserver::Status) -> Failure {
     match status.code {
-        500 | 400 => Failure::text_of(status.message.clone()),
-        _ => Failure::status(status),
+        500 | 400 => Failure::client(status.message.clone()),
+        _ => Failure::from_status(status),
     }
 }

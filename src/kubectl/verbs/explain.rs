@@ -1,4 +1,4 @@
-//! `kubectl explain`: what a field means.
+//! `kubectl explain`: field documentation from the OpenAPI schema.
 //!
 //! Source: `kubectl/pkg/explain/v2/templates/plaintext.tmpl`.
 
@@ -12,37 +12,31 @@ use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::{Kind, schema};
 
-/// Its flags.
 pub const FLAGS: &[&str] = &["!recursive", ":api-version", "o:output"];
 
-/// Columns of a description.
-const WIDTH: usize = 76;
+const DESCRIPTION_WIDTH: usize = 76;
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let word = match flags.args.as_slice() {
         [] => {
-            return Err(Failure::text_of(
+            return Err(Failure::client(
                 "You must specify the type of resource to explain. Use \"kubectl api-resources\" for a complete list of \
                  supported resources.\n",
             ));
         }
         [word] => word,
-        _ => return Err(Failure::text_of("We accept only this format: explain RESOURCE\n")),
+        _ => return Err(Failure::client("We accept only this format: explain RESOURCE\n")),
     };
-    let (kind, path) = split(word)?;
+    let (kind, path) = split_kind_and_path(word)?;
     let info = kind.info();
     if !info.group.is_empty() {
         session.line(&format!("GROUP:      {}", info.group));
     }
     session.out(&format!("KIND:       {}\nVERSION:    {}\n\n", info.name, info.version));
     let root = schema::of(kind);
-    let explained = Explained { root: &root, is_recursive: flags.yes("recursive") };
+    let explainer = Explainer { root: &root, is_recursive: flags.is_true("recursive") };
     let mut text = String::new();
-    if !explained.walk(&root, &path, &mut text) {
+    if !explainer.walk(&root, &path, &mut text) {
         let missing = path.last().copied().unwrap_or_default();
         return Err(Failure::Plain(format!("error: field {missing:?} does not exist")));
     }
@@ -51,7 +45,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 /// `deployments.apps.spec.strategy` as the kind and the path.
-fn split(word: &str) -> Result<(Kind, Vec<&str>), Failure> {
+fn split_kind_and_path(word: &str) -> Result<(Kind, Vec<&str>), Failure> {
     let mut parts: Vec<&str> = word.trim_end_matches('.').split('.').collect();
     let first = parts.remove(0);
     let unknown = || Failure::Plain(format!("the server doesn't have a resource type {first:?}"));
@@ -68,19 +62,19 @@ fn split(word: &str) -> Result<(Kind, Vec<&str>), Failure> {
     Ok((kind, parts))
 }
 
-struct Explained<'s> {
+struct Explainer<'s> {
     root: &'s Value,
     is_recursive: bool,
 }
 
-impl<'s> Explained<'s> {
-    /// What a schema refers to, or itself.
+impl<'s> Explainer<'s> {
+    /// Follows `$ref`, if there is one.
     fn resolved(&self, schema: &'s Value) -> &'s Value {
         let reference = schema.get("$ref").and_then(Value::as_str);
         reference.and_then(|reference| schema::resolve(self.root, reference)).unwrap_or(schema)
     }
 
-    /// Follows `path` and writes what is found at its end; whether there was anything.
+    /// Writes the documentation of the field at `path`. Returns whether it exists.
     fn walk(&self, schema: &'s Value, path: &[&str], text: &mut String) -> bool {
         let resolved = self.resolved(schema);
         let Some((first, rest)) = path.split_first() else {
@@ -89,21 +83,21 @@ impl<'s> Explained<'s> {
         };
         if let Some(field) = resolved.get("properties").and_then(|properties| properties.get(first)) {
             if rest.is_empty() {
-                // Writing into a String has no way to fail.
-                let _ = writeln!(text, "FIELD: {first} <{}>\n{}\n", self.type_of(field), values(field));
+                // Writing to a String cannot fail.
+                let _ = writeln!(text, "FIELD: {first} <{}>\n{}\n", self.type_of(field), enum_section(field));
             }
             return self.walk(field, rest, text);
         }
-        inner(resolved).is_some_and(|inner| self.walk(inner, path, text))
+        element_schema(resolved).is_some_and(|inner| self.walk(inner, path, text))
     }
 
     fn write(&self, schema: &'s Value, text: &mut String) {
         let mut description = String::new();
         self.describe(schema, &mut description);
         let description = if description.is_empty() { "<empty>".to_owned() } else { description };
-        let _ = writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, WIDTH), 4));
+        let _ = writeln!(text, "DESCRIPTION:\n{}", indent(&wrap(&description, DESCRIPTION_WIDTH), 4));
         let mut fields = String::new();
-        self.fields(schema, 1, &mut BTreeSet::new(), &mut fields);
+        self.write_fields(schema, 1, &mut BTreeSet::new(), &mut fields);
         if !fields.is_empty() {
             let _ = write!(text, "FIELDS:\n{fields}");
         }
@@ -117,39 +111,39 @@ impl<'s> Explained<'s> {
         if !std::ptr::eq(schema, resolved) {
             text.extend(own(resolved));
         }
-        if let Some(inner) = inner(resolved) {
+        if let Some(inner) = element_schema(resolved) {
             self.describe(inner, text);
         }
     }
 
-    fn fields(&self, schema: &'s Value, level: usize, seen: &mut BTreeSet<&'s str>, text: &mut String) {
+    fn write_fields(&self, schema: &'s Value, level: usize, seen: &mut BTreeSet<&'s str>, text: &mut String) {
         let reference = schema.get("$ref").and_then(Value::as_str);
         if reference.is_some_and(|reference| !seen.insert(reference)) {
             return;
         }
         let resolved = self.resolved(schema);
         for (name, field) in resolved.get("properties").and_then(Value::as_object).into_iter().flatten() {
-            self.field(resolved, name, field, level, text);
+            self.write_field(resolved, name, field, level, text);
             if self.is_recursive {
-                self.fields(field, level + 1, seen, text);
+                self.write_fields(field, level + 1, seen, text);
             }
         }
-        if let Some(inner) = inner(resolved) {
-            self.fields(inner, level, seen, text);
+        if let Some(inner) = element_schema(resolved) {
+            self.write_fields(inner, level, seen, text);
         }
         if let Some(reference) = reference {
             seen.remove(reference);
         }
     }
 
-    fn field(&self, owner: &Value, name: &str, field: &'s Value, level: usize, text: &mut String) {
+    fn write_field(&self, owner: &Value, name: &str, field: &'s Value, level: usize, text: &mut String) {
         let required = owner.get("required").and_then(Value::as_array);
         // The wire types always have metadata; upstream does not require it.
         let is_required = name != "metadata" && required.is_some_and(|list| list.iter().any(|one| one == name));
         let mark = if is_required { " -required-" } else { "" };
         let depth = level * 2;
         let _ = writeln!(text, "{:depth$}{name}\t<{}>{mark}", "", self.type_of(field));
-        let allowed = some_values(field);
+        let allowed = enum_summary(field);
         if !allowed.is_empty() {
             let _ = writeln!(text, "{:depth$}enum: {allowed}", "");
         }
@@ -180,32 +174,32 @@ impl<'s> Explained<'s> {
     }
 }
 
-/// How many of the allowed values a list of fields names.
-const VALUES_MAX: usize = 4;
+/// How many enum values a field list shows.
+const ENUM_SUMMARY_MAX: usize = 4;
 
-/// The values that a field allows; the empty text is written as such.
-fn allowed(field: &Value) -> impl Iterator<Item = &str> {
+/// The empty string is shown as `""`.
+fn enum_values(field: &Value) -> impl Iterator<Item = &str> {
     let values = field.get("enum").and_then(Value::as_array).into_iter().flatten();
     values.filter_map(Value::as_str).map(|value| if value.is_empty() { "\"\"" } else { value })
 }
 
-/// All of them, each on its line.
-fn values(field: &Value) -> String {
-    let lines: String = allowed(field).map(|value| format!("\n    {value}")).collect();
+/// All enum values, one per line.
+fn enum_section(field: &Value) -> String {
+    let lines: String = enum_values(field).map(|value| format!("\n    {value}")).collect();
     if lines.is_empty() { lines } else { format!("ENUM:{lines}") }
 }
 
-/// The first of them, in one line.
-fn some_values(field: &Value) -> String {
-    let mut first: Vec<_> = allowed(field).take(VALUES_MAX + 1).collect();
-    if first.len() > VALUES_MAX {
-        first[VALUES_MAX] = "....";
+/// The first few enum values, on one line.
+fn enum_summary(field: &Value) -> String {
+    let mut first: Vec<_> = enum_values(field).take(ENUM_SUMMARY_MAX + 1).collect();
+    if first.len() > ENUM_SUMMARY_MAX {
+        first[ENUM_SUMMARY_MAX] = "....";
     }
     first.join(", ")
 }
 
-/// What a list or map holds.
-fn inner(schema: &Value) -> Option<&Value> {
+/// The schema of a list's items or a map's values.
+fn element_schema(schema: &Value) -> Option<&Value> {
     schema.get("items").or_else(|| schema.get("additionalProperties").filter(|values| values.is_object()))
 }
 

@@ -1,4 +1,4 @@
-//! `kubectl expose`: a Service for what is already there.
+//! `kubectl expose`: creates a Service for an existing object.
 //!
 //! Source: `kubectl/pkg/cmd/expose/expose.go`.
 
@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 
 use crate::failure::Failure;
 use crate::flags::Flags;
-use crate::resources::Found;
+use crate::resources::FetchedObject;
 use crate::session::Session;
 use podlab_model::patch::apply_merge;
 use podlab_model::{Kind, Object, yaml};
@@ -16,7 +16,6 @@ use podlab_printers::manifest as printed;
 
 use super::{change, create};
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -44,16 +43,12 @@ pub const FLAGS: &[&str] = &[
 /// Longest name of a Service (`DNS1035LabelMaxLength`).
 const NAME_LENGTH_MAX: usize = 63;
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let selection = crate::resources::select(session, &without_selector(flags), &flags.args, false)?;
     let found = crate::resources::fetch(session, &Flags::default(), selection)?;
     let mut failures = found.failures;
     for item in &found.items {
-        match service(flags, item) {
+        match build_service(flags, item) {
             Ok(value) => {
                 if let Err(failure) = submit(session, flags, value) {
                     match failure {
@@ -65,13 +60,13 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             Err(failure) => failures.push(failure),
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
-/// `--selector` is that of the Service here, not one of objects.
+/// Here `--selector` is the new Service's selector and does not select the objects to expose.
 fn without_selector(flags: &Flags) -> Flags {
     let mut flags = flags.clone();
-    flags.forget("selector");
+    flags.remove("selector");
     flags
 }
 
@@ -79,31 +74,31 @@ fn submit(session: &mut Session<'_>, flags: &Flags, value: Value) -> Result<(), 
     create::submit_as(session, flags, Kind::Service, value, None, "exposed")
 }
 
-fn service(flags: &Flags, item: &Found) -> Result<Value, Failure> {
+fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> {
     let object = &item.object;
     if !matches!(object.kind(), Kind::Pod | Kind::Service | Kind::Deployment | Kind::ReplicaSet) {
         let info = object.kind().info();
         let kind = if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
-        return Err(Failure::text_of(format!("cannot expose a {kind}")));
+        return Err(Failure::client(format!("cannot expose a {kind}")));
     }
     let mut value = printed::value(object);
     let selector = match flags.text("selector").filter(|text| !text.is_empty()) {
-        Some(text) => labels(text)?,
+        Some(text) => parse_labels(text)?,
         None => selector_of(&value, object.kind()).map_err(|why| {
-            Failure::text_of(format!("couldn't retrieve selectors via --selector flag or introspection: {why}"))
+            Failure::client(format!("couldn't retrieve selectors via --selector flag or introspection: {why}"))
         })?,
     };
-    let held = ports_of(&mut value, object.kind());
+    let declared_ports = ports_of(&mut value, object.kind());
     let cluster_ip = flags.text_or_empty("cluster-ip");
     let numbers: Vec<String> = match flags.text("port").filter(|text| !text.is_empty()) {
         Some(text) => text.split(',').map(str::to_owned).collect(),
-        None => held.keys().map(ToString::to_string).collect(),
+        None => declared_ports.keys().map(ToString::to_string).collect(),
     };
     if numbers.is_empty() && cluster_ip != "None" {
-        return Err(Failure::text_of("couldn't find port via --port flag or introspection"));
+        return Err(Failure::client("couldn't find port via --port flag or introspection"));
     }
     let mut spec = Map::new();
-    let ports = ports(flags, &numbers, &held)?;
+    let ports = service_ports(flags, &numbers, &declared_ports)?;
     if !ports.is_empty() {
         spec.insert("ports".into(), json!(ports));
     }
@@ -121,36 +116,37 @@ fn service(flags: &Flags, item: &Found) -> Result<Value, Failure> {
         Some(affinity @ ("None" | "ClientIP")) => {
             spec.insert("sessionAffinity".into(), json!(affinity));
         }
-        Some(other) => return Err(Failure::text_of(format!("unknown session affinity: {other}"))),
+        Some(other) => return Err(Failure::client(format!("unknown session affinity: {other}"))),
     }
-    let mut meta = json!({"name": flags.text("name").filter(|name| !name.is_empty()).unwrap_or(short(object))});
-    let own = match flags.text("labels").filter(|text| !text.is_empty()) {
-        Some(text) => labels(text)?,
+    let mut meta =
+        json!({"name": flags.text("name").filter(|name| !name.is_empty()).unwrap_or(truncated_name(object))});
+    let service_labels = match flags.text("labels").filter(|text| !text.is_empty()) {
+        Some(text) => parse_labels(text)?,
         None => object.meta().labels.clone().unwrap_or_default(),
     };
-    if !own.is_empty() {
-        meta["labels"] = json!(own);
+    if !service_labels.is_empty() {
+        meta["labels"] = json!(service_labels);
     }
     let value = json!({"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": spec});
     match flags.text("overrides").filter(|text| !text.is_empty()) {
         None => Ok(value),
         Some(text) => {
-            let read = yaml::read("overrides", text).map_err(|error| Failure::text_of(error.message))?;
+            let read = yaml::read("overrides", text).map_err(|error| Failure::client(error.message))?;
             Ok(apply_merge(&value, &read.into_iter().next().map(|document| document.value).unwrap_or_default()))
         }
     }
 }
 
-fn short(object: &Object) -> &str {
+fn truncated_name(object: &Object) -> &str {
     object.name().get(..NAME_LENGTH_MAX).unwrap_or_else(|| object.name())
 }
 
-fn labels(text: &str) -> Result<BTreeMap<String, String>, Failure> {
+fn parse_labels(text: &str) -> Result<BTreeMap<String, String>, Failure> {
     let mut labels = BTreeMap::new();
     for pair in text.split(',') {
-        let wrong = || Failure::text_of(format!("unexpected label spec: {pair}"));
+        let invalid = || Failure::client(format!("unexpected label spec: {pair}"));
         let (key, value) =
-            pair.split_once('=').filter(|(key, value)| !key.is_empty() && !value.contains('=')).ok_or_else(wrong)?;
+            pair.split_once('=').filter(|(key, value)| !key.is_empty() && !value.contains('=')).ok_or_else(invalid)?;
         labels.insert(key.to_owned(), value.to_owned());
     }
     Ok(labels)
@@ -193,18 +189,22 @@ fn ports_of(value: &mut Value, kind: Kind) -> BTreeMap<i64, Vec<String>> {
     ports
 }
 
-fn ports(flags: &Flags, numbers: &[String], held: &BTreeMap<i64, Vec<String>>) -> Result<Vec<Value>, Failure> {
+fn service_ports(
+    flags: &Flags,
+    numbers: &[String],
+    declared_ports: &BTreeMap<i64, Vec<String>>,
+) -> Result<Vec<Value>, Failure> {
     let mut ports = Vec::new();
     for (index, text) in numbers.iter().enumerate() {
-        let wrong = || Failure::text_of(format!("strconv.Atoi: parsing {text:?}: invalid syntax"));
-        let number: i64 = text.parse().map_err(|_| wrong())?;
+        let invalid = || Failure::client(format!("strconv.Atoi: parsing {text:?}: invalid syntax"));
+        let number: i64 = text.parse().map_err(|_| invalid())?;
         let target = match flags.text("target-port").filter(|text| !text.is_empty()) {
             Some(text) => text.parse::<i64>().map_or_else(|_| json!(text), |number| json!(number)),
             None => json!(number),
         };
         let protocols = match flags.text("protocol").filter(|text| !text.is_empty()) {
             Some(protocol) => vec![protocol.to_owned()],
-            None => held.get(&number).cloned().unwrap_or_else(|| vec!["TCP".into()]),
+            None => declared_ports.get(&number).cloned().unwrap_or_else(|| vec!["TCP".into()]),
         };
         for protocol in &protocols {
             let mut port = json!({"port": number, "protocol": protocol, "targetPort": target});

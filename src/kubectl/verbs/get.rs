@@ -1,4 +1,4 @@
-//! `kubectl get`: tables and other forms of what there is, and of what happens to it.
+//! `kubectl get`, including `--watch`.
 //!
 //! Source: `kubectl/pkg/cmd/get/get.go`.
 
@@ -6,9 +6,9 @@ use serde_json::Value;
 
 use crate::failure::Failure;
 use crate::flags::Flags;
+use crate::journal::Arrival;
 use crate::output::{self, Format};
-use crate::record::Arrival;
-use crate::resources::{self, Found, FoundAll, Selection};
+use crate::resources::{self, FetchResult, FetchedObject, Selection};
 use crate::session::Session;
 use podlab_apiserver::WatchEventKind;
 use podlab_engine::SimTime;
@@ -19,7 +19,6 @@ use podlab_printers::{cells, columns, manifest};
 
 use super::sorting;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "A!all-namespaces",
     "o:output",
@@ -46,9 +45,8 @@ pub const FLAGS: &[&str] = &[
     "R!recursive",
 ];
 
-/// How a table looks.
 #[derive(Clone, Debug)]
-struct Look {
+struct TableOptions {
     is_wide: bool,
     with_namespace: bool,
     with_kind: bool,
@@ -56,13 +54,13 @@ struct Look {
     label_columns: Vec<String>,
 }
 
-impl Look {
-    fn of(flags: &Flags, format: &Format) -> Self {
+impl TableOptions {
+    fn from_flags(flags: &Flags, format: &Format) -> Self {
         Self {
             is_wide: matches!(format, Format::Wide),
-            with_namespace: flags.yes("all-namespaces"),
-            with_kind: flags.yes("show-kind"),
-            show_labels: flags.yes("show-labels"),
+            with_namespace: flags.is_true("all-namespaces"),
+            with_kind: flags.is_true("show-kind"),
+            show_labels: flags.is_true("show-labels"),
             label_columns: flags.list("label-columns").into_iter().map(str::to_owned).collect(),
         }
     }
@@ -100,30 +98,26 @@ impl Look {
     }
 }
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let format = Format::of(flags)?;
+    let format = Format::from_flags(flags)?;
     if flags.has("raw") {
         return Err(Failure::not_modelled("--raw"));
     }
     if flags.has("subresource") {
         return Err(Failure::not_modelled("--subresource of get"));
     }
-    if let Some(other) = flags.text("output").filter(|_| flags.yes("show-labels") && !format.is_human()) {
-        return Err(Failure::text_of(format!("--show-labels option cannot be used with {other} printer")));
+    if let Some(other) = flags.text("output").filter(|_| flags.is_true("show-labels") && !format.is_human()) {
+        return Err(Failure::client(format!("--show-labels option cannot be used with {other} printer")));
     }
-    if flags.yes("show-managed-fields") {
+    if flags.is_true("show-managed-fields") {
         session.show_managed_fields();
     }
-    let is_watch = flags.yes("watch") || flags.yes("watch-only");
-    if flags.yes("output-watch-events") && !is_watch {
-        let said = "--output-watch-events option can only be used with --watch or --watch-only";
-        return Err(Failure::text_of(said));
+    let is_watch = flags.is_true("watch") || flags.is_true("watch-only");
+    if flags.is_true("output-watch-events") && !is_watch {
+        let message = "--output-watch-events option can only be used with --watch or --watch-only";
+        return Err(Failure::client(message));
     }
-    if flags.args.is_empty() && !crate::manifests::are_named(flags) {
+    if flags.args.is_empty() && !crate::manifests::has_file_flags(flags) {
         session.err(
             "You must specify the type of resource to get. Use \"kubectl api-resources\" for a complete list of supported \
              resources.\n\n",
@@ -137,35 +131,44 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return watch(session, flags, &format, selection);
     }
     let found = resources::fetch(session, flags, selection)?;
-    if format.is_human() { tables(session, flags, &format, found) } else { print(session, flags, &format, found) }
+    if format.is_human() {
+        print_tables(session, flags, &format, found)
+    } else {
+        print_objects(session, flags, &format, found)
+    }
 }
 
 /// Tables, one for each kind, with a blank line between them.
-fn tables(session: &mut Session<'_>, flags: &Flags, format: &Format, mut found: FoundAll) -> Result<(), Failure> {
+fn print_tables(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    format: &Format,
+    mut found: FetchResult,
+) -> Result<(), Failure> {
     match sort(flags, &mut found.items) {
         // A table that cannot be sorted is an empty one.
-        Err(Failure::Text(said)) if said.starts_with(sorting::NO_FIELD) => found.items.clear(),
+        Err(Failure::Client(message)) if message.starts_with(sorting::NO_FIELD) => found.items.clear(),
         other => other?,
     }
-    let mut look = Look::of(flags, format);
+    let mut options = TableOptions::from_flags(flags, format);
     let first = found.items.first().map(|item| item.object.kind());
-    look.with_kind |= found.kinds.len() > 1 || found.items.iter().any(|item| Some(item.object.kind()) != first);
+    options.with_kind |= found.kinds.len() > 1 || found.items.iter().any(|item| Some(item.object.kind()) != first);
     let is_namespaced = found.items.iter().all(|item| item.object.kind().is_namespaced())
         && found.kinds.iter().all(|kind| kind.is_namespaced())
-        && !flags.yes("all-namespaces");
+        && !flags.is_true("all-namespaces");
     let now = session.now();
     for (index, group) in found.items.chunk_by(|one, other| one.object.kind() == other.object.kind()).enumerate() {
         let mut rows = Vec::new();
-        if !flags.yes("no-headers") {
+        if !flags.is_true("no-headers") {
             if index > 0 {
                 session.out("\n");
             }
-            rows.push(look.headers(group[0].object.kind()));
+            rows.push(options.headers(group[0].object.kind()));
         }
-        rows.extend(group.iter().map(|item| look.row(&item.object, now)));
+        rows.extend(group.iter().map(|item| options.row(&item.object, now)));
         session.out(&TableWriter::new().rows(&rows));
     }
-    if found.items.is_empty() && found.failures.is_empty() && !flags.yes("ignore-not-found") {
+    if found.items.is_empty() && found.failures.is_empty() && !flags.is_true("ignore-not-found") {
         let namespace = session.namespace();
         session.err(&if is_namespaced {
             format!("No resources found in {namespace} namespace.\n")
@@ -173,39 +176,44 @@ fn tables(session: &mut Session<'_>, flags: &Flags, format: &Format, mut found: 
             "No resources found\n".to_owned()
         });
     }
-    Failure::all(found.failures)
+    Failure::aggregate(found.failures)
 }
 
-/// Forms for programs: one object, or a list of them.
-fn print(session: &mut Session<'_>, flags: &Flags, format: &Format, mut found: FoundAll) -> Result<(), Failure> {
+/// Prints one object or a list in a machine-readable format.
+fn print_objects(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    format: &Format,
+    mut found: FetchResult,
+) -> Result<(), Failure> {
     sort(flags, &mut found.items)?;
     if found.is_single && found.items.is_empty() {
-        return Failure::all(found.failures);
+        return Failure::aggregate(found.failures);
     }
     let mut values: Vec<Value> = found.items.iter().map(|item| value_of(flags, &item.object)).collect();
     let kind = found.items.first().map_or(Kind::Pod, |item| item.object.kind());
     match format {
-        Format::Columns(columns) if flags.yes("no-headers") => {
-            output::columns_without_headers(session, columns, &values)?
+        Format::CustomColumns(columns) if flags.is_true("no-headers") => {
+            output::print_columns_without_headers(session, columns, &values)?
         }
         _ if found.is_single => output::print(session, format, kind, &values.remove(0))?,
         _ => output::print(session, format, kind, &manifest::list(values))?,
     }
-    Failure::all(found.failures)
+    Failure::aggregate(found.failures)
 }
 
 fn value_of(flags: &Flags, object: &Object) -> Value {
-    if flags.yes("show-managed-fields") { manifest::whole(object) } else { manifest::value(object) }
+    if flags.is_true("show-managed-fields") { manifest::with_managed_fields(object) } else { manifest::value(object) }
 }
 
-fn sort(flags: &Flags, items: &mut Vec<Found>) -> Result<(), Failure> {
+fn sort(flags: &Flags, items: &mut Vec<FetchedObject>) -> Result<(), Failure> {
     match flags.text("sort-by") {
         Some(path) if !path.is_empty() => sorting::by_path(items, path, |item| manifest::value(&item.object)),
         _ => Ok(()),
     }
 }
 
-/// `-w`: what there is, then every change as it happens.
+/// `-w`: prints the existing objects, then every change.
 fn watch(session: &mut Session<'_>, flags: &Flags, format: &Format, selection: Selection) -> Result<(), Failure> {
     let is_single_kind = match &selection {
         Selection::Kinds(kinds) => kinds.len() == 1,
@@ -213,21 +221,24 @@ fn watch(session: &mut Session<'_>, flags: &Flags, format: &Format, selection: S
         Selection::Files(manifests, failures) => manifests.len() == 1 && failures.is_empty(),
     };
     if !is_single_kind {
-        return Err(Failure::text_of("you may only specify a single resource type"));
+        return Err(Failure::client("you may only specify a single resource type"));
     }
     let found = resources::fetch(session, flags, selection)?;
-    Failure::all(found.failures.clone())?;
+    Failure::aggregate(found.failures.clone())?;
     let single = found.items.first().filter(|_| found.is_single).map(|item| item.object.clone());
     let kind = match (&single, found.kinds.first()) {
         (Some(object), _) => object.kind(),
         (None, Some(kind)) => *kind,
         (None, None) => return Ok(()),
     };
-    let mut shown =
-        Shown { look: Look::of(flags, format), table: TableWriter::new(), has_header: flags.yes("no-headers") };
-    if !flags.yes("watch-only") {
+    let mut printer = WatchPrinter {
+        options: TableOptions::from_flags(flags, format),
+        table: TableWriter::new(),
+        has_header: flags.is_true("no-headers"),
+    };
+    if !flags.is_true("watch-only") {
         for item in &found.items {
-            shown.print(session, flags, format, "ADDED", &item.object)?;
+            printer.print(session, flags, format, "ADDED", &item.object)?;
         }
     }
     let (namespace, fields, revision) = match &single {
@@ -241,37 +252,37 @@ fn watch(session: &mut Session<'_>, flags: &Flags, format: &Format, selection: S
     };
     let labels = flags.text_or_empty("selector");
     let handle = session.watch(kind, &namespace, [labels, &fields], Some(revision))?;
-    let mut shown = session.restore().unwrap_or(shown);
+    let mut printer = session.restore_checkpoint().unwrap_or(printer);
     loop {
         let (_, arrival) = session.next(&[handle])?;
         match &*arrival {
             Arrival::Events(events) => {
                 for event in events {
-                    let word = match event.kind {
+                    let event_type = match event.kind {
                         WatchEventKind::Added => "ADDED",
                         WatchEventKind::Modified => "MODIFIED",
                         WatchEventKind::Deleted => "DELETED",
                         WatchEventKind::Bookmark => continue,
                     };
-                    shown.print(session, flags, format, word, &event.object)?;
+                    printer.print(session, flags, format, event_type, &event.object)?;
                 }
             }
-            Arrival::Closed(Some(status)) => return Err(Failure::status(status)),
+            Arrival::Closed(Some(status)) => return Err(Failure::from_status(status)),
             _ => return Ok(()),
         }
-        session.save(&shown);
+        session.save_checkpoint(&printer);
     }
 }
 
-/// The table of a watch as far as it has been printed.
+/// Keeps the table's state between watch events.
 #[derive(Clone, Debug)]
-struct Shown {
-    look: Look,
+struct WatchPrinter {
+    options: TableOptions,
     table: TableWriter,
     has_header: bool,
 }
 
-impl Shown {
+impl WatchPrinter {
     fn print(
         &mut self,
         session: &mut Session<'_>,
@@ -280,15 +291,15 @@ impl Shown {
         event: &str,
         object: &Object,
     ) -> Result<(), Failure> {
-        let with_events = flags.yes("output-watch-events");
+        let with_events = flags.is_true("output-watch-events");
         if !format.is_human() {
             let value = value_of(flags, object);
             if matches!(format, Format::Yaml) {
                 session.out("---\n");
             }
             return match format {
-                Format::Columns(columns) if self.has_header => {
-                    output::columns_without_headers(session, columns, std::slice::from_ref(&value))
+                Format::CustomColumns(columns) if self.has_header => {
+                    output::print_columns_without_headers(session, columns, std::slice::from_ref(&value))
                 }
                 _ => {
                     self.has_header = true;
@@ -299,9 +310,9 @@ impl Shown {
         let mut rows = Vec::new();
         if !self.has_header {
             self.has_header = true;
-            rows.push(self.look.headers(object.kind()));
+            rows.push(self.options.headers(object.kind()));
         }
-        rows.push(self.look.row(object, session.now()));
+        rows.push(self.options.row(object, session.now()));
         if with_events {
             let is_header = rows.len() == 2;
             for (index, row) in rows.iter_mut().enumerate() {

@@ -10,7 +10,7 @@ use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::manifests;
 use crate::output::{self, DryRun, Format};
-use crate::resources::Found;
+use crate::resources::FetchedObject;
 use crate::session::Session;
 use podlab_apiserver::PatchType;
 use podlab_model::names;
@@ -19,7 +19,6 @@ use podlab_printers::manifest as printed;
 
 use super::change;
 
-/// Their flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -40,17 +39,16 @@ pub const FLAGS: &[&str] = &[
 /// Source: `polymorphichelpers.ChangeCauseAnnotation`.
 const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
-/// What is to be set and what to be taken away.
+/// The entries to set and the keys to remove.
 type Pairs = (BTreeMap<String, String>, Vec<String>);
 
-/// Which of the two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum What {
+enum MetadataMap {
     Labels,
     Annotations,
 }
 
-impl What {
+impl MetadataMap {
     fn field(self) -> &'static str {
         if self == Self::Labels { "labels" } else { "annotations" }
     }
@@ -61,64 +59,58 @@ impl What {
 }
 
 /// `kubectl label`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn label(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    run(session, flags, What::Labels)
+    run(session, flags, MetadataMap::Labels)
 }
 
 /// `kubectl annotate`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn annotate(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    run(session, flags, What::Annotations)
+    run(session, flags, MetadataMap::Annotations)
 }
 
-fn run(session: &mut Session<'_>, flags: &Flags, what: What) -> Result<(), Failure> {
-    if flags.yes("local") {
+fn run(session: &mut Session<'_>, flags: &Flags, map: MetadataMap) -> Result<(), Failure> {
+    if flags.is_true("local") {
         return Err(Failure::not_modelled("--local"));
     }
-    let (resources, pairs) = change::resources_and_pairs(&flags.args, what.singular())?;
-    let (set, removed) = read_pairs(pairs, what)?;
-    if resources.is_empty() && !manifests::are_named(flags) {
-        return Err(change::no_resources());
+    let (resources, pairs) = change::split_resources_and_pairs(&flags.args, map.singular())?;
+    let (set, removed) = parse_pairs(pairs, map)?;
+    if resources.is_empty() && !manifests::has_file_flags(flags) {
+        return Err(change::no_resources_error());
     }
-    if set.is_empty() && removed.is_empty() && !flags.yes("list") {
-        return Err(Failure::text_of(format!("at least one {} update is required", what.singular())));
+    if set.is_empty() && removed.is_empty() && !flags.is_true("list") {
+        return Err(Failure::client(format!("at least one {} update is required", map.singular())));
     }
-    let found = change::targets(session, flags, resources)?;
+    let found = change::fetch_targets(session, flags, resources)?;
     let mut failures = found.failures;
     for item in &found.items {
-        if flags.yes("list") {
+        if flags.is_true("list") {
             let value = printed::value(&item.object);
-            for (key, held) in value["metadata"][what.field()].as_object().into_iter().flatten() {
-                session.line(&format!("{key}={}", held.as_str().unwrap_or_default()));
+            for (key, existing) in value["metadata"][map.field()].as_object().into_iter().flatten() {
+                session.line(&format!("{key}={}", existing.as_str().unwrap_or_default()));
             }
             continue;
         }
-        match one(session, flags, what, item, &set, &removed) {
+        match update_object(session, flags, map, item, &set, &removed) {
             Ok(()) => {}
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => failures.push(failure),
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
-fn read_pairs(pairs: &[String], what: What) -> Result<Pairs, Failure> {
+fn parse_pairs(pairs: &[String], map: MetadataMap) -> Result<Pairs, Failure> {
     let (mut set, mut removed) = (BTreeMap::new(), Vec::new());
     for pair in pairs {
         if let Some((key, value)) = pair.split_once('=') {
-            if what == What::Labels {
+            if map == MetadataMap::Labels {
                 if value.contains('=') {
-                    return Err(Failure::text_of(format!("invalid label spec: {pair}")));
+                    return Err(Failure::client(format!("invalid label spec: {pair}")));
                 }
-                let wrong = names::label_value(value);
-                if !wrong.is_empty() {
-                    let said = format!("invalid label value: {pair:?}: {}", wrong.join(";"));
-                    return Err(Failure::text_of(said));
+                let errors = names::label_value(value);
+                if !errors.is_empty() {
+                    let message = format!("invalid label value: {pair:?}: {}", errors.join(";"));
+                    return Err(Failure::client(message));
                 }
             }
             set.insert(key.to_owned(), value.to_owned());
@@ -127,58 +119,61 @@ fn read_pairs(pairs: &[String], what: What) -> Result<Pairs, Failure> {
         }
     }
     if removed.iter().any(|key| set.contains_key(key)) {
-        let said = format!("can not both modify and remove the following {}(s) in the same command", what.singular());
-        return Err(Failure::text_of(match what {
-            What::Labels => "can not both modify and remove a label in the same command".to_owned(),
-            What::Annotations => said,
+        let message = format!("can not both modify and remove the following {}(s) in the same command", map.singular());
+        return Err(Failure::client(match map {
+            MetadataMap::Labels => "can not both modify and remove a label in the same command".to_owned(),
+            MetadataMap::Annotations => message,
         }));
     }
     Ok((set, removed))
 }
 
-fn one(
+fn update_object(
     session: &mut Session<'_>,
     flags: &Flags,
-    what: What,
-    item: &Found,
+    map: MetadataMap,
+    item: &FetchedObject,
     set: &BTreeMap<String, String>,
     removed: &[String],
 ) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::of(flags)?, DryRun::of(flags)?);
+    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let meta = item.object.meta();
-    let held = if what == What::Labels { &meta.labels } else { &meta.annotations }.clone().unwrap_or_default();
-    if !flags.yes("overwrite") {
-        refuse_overwrites(what, set, &held)?;
+    let existing =
+        if map == MetadataMap::Labels { &meta.labels } else { &meta.annotations }.clone().unwrap_or_default();
+    if !flags.is_true("overwrite") {
+        validate_no_overwrites(map, set, &existing)?;
     }
     let mut patch = Map::new();
-    let added = set.iter().filter(|(key, value)| held.get(*key) != Some(value)).count();
+    let added = set.iter().filter(|(key, value)| existing.get(*key) != Some(value)).count();
     patch.extend(
-        set.iter().filter(|(key, value)| held.get(*key) != Some(value)).map(|(key, value)| (key.clone(), json!(value))),
+        set.iter()
+            .filter(|(key, value)| existing.get(*key) != Some(value))
+            .map(|(key, value)| (key.clone(), json!(value))),
     );
-    let mut taken = 0;
+    let mut removed_count = 0;
     for key in removed {
-        if held.contains_key(key) {
+        if existing.contains_key(key) {
             patch.insert(key.clone(), Value::Null);
-            taken += 1;
-        } else if what == What::Labels {
+            removed_count += 1;
+        } else if map == MetadataMap::Labels {
             session.line(&format!("label {key:?} not found."));
         }
     }
-    let done = match (what, added > 0, taken > 0) {
-        (What::Annotations, ..) => "annotated",
+    let operation = match (map, added > 0, removed_count > 0) {
+        (MetadataMap::Annotations, ..) => "annotated",
         (_, true, true) => "modified",
         (_, true, false) => "labeled",
         (_, false, true) => "unlabeled",
-        // Looking for a label makes an object without any have an empty list of them, which kubectl takes for a change.
-        (_, false, false) if held.is_empty() && !removed.is_empty() => "labeled",
+        // Removing a label from an object without labels creates an empty map, which kubectl counts as a change.
+        (_, false, false) if existing.is_empty() && !removed.is_empty() => "labeled",
         (_, false, false) => "not labeled",
     };
     let mut value = printed::value(&item.object);
     let revision = flags.text("resource-version").filter(|revision| !revision.is_empty());
     if !patch.is_empty() || revision.is_some() {
-        let mut patch = json!({"metadata": {what.field(): patch}});
+        let mut patch = json!({"metadata": {map.field(): patch}});
         if let Some(revision) = revision {
-            // The server refuses the change if the object has another one.
+            // The server rejects the patch if the object has a different resourceVersion.
             patch["metadata"]["resourceVersion"] = json!(revision);
         }
         value = match dry_run {
@@ -186,33 +181,38 @@ fn one(
             _ => change::send_patch(session, &item.object.key(), PatchType::Merge, patch, dry_run)?,
         };
     }
-    output::changed(session, &format, item.object.kind(), &value, done, dry_run)
+    output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
 }
 
-fn refuse_overwrites(
-    what: What,
+fn validate_no_overwrites(
+    map: MetadataMap,
     set: &BTreeMap<String, String>,
-    held: &BTreeMap<String, String>,
+    existing: &BTreeMap<String, String>,
 ) -> Result<(), Failure> {
-    // What caused a change may always be told anew. Source: `validateNoAnnotationOverwrites`.
-    let is_free = |key: &str| what == What::Annotations && key == CHANGE_CAUSE;
+    // The change cause may always be overwritten. Source: `validateNoAnnotationOverwrites`.
+    let may_overwrite = |key: &str| map == MetadataMap::Annotations && key == CHANGE_CAUSE;
     let clash = |(key, value): (&String, &String)| {
-        held.get(key).filter(|_| !is_free(key)).filter(|old| *old != value).map(|old| (key.clone(), old.clone()))
+        existing
+            .get(key)
+            .filter(|_| !may_overwrite(key))
+            .filter(|old| *old != value)
+            .map(|old| (key.clone(), old.clone()))
     };
     let clashes: Vec<(String, String)> = set.iter().filter_map(clash).collect();
     if clashes.is_empty() {
         return Ok(());
     }
-    let had = |(key, old): &(String, String)| format!("'{key}' already has a value ({old})");
-    Err(match what {
-        What::Labels => {
-            let said: Vec<String> = clashes.iter().map(|clash| had(clash) + ", and --overwrite is false").collect();
-            Failure::text_of(if said.len() > 1 { format!("[{}]", said.join(", ")) } else { said.concat() })
+    let describe_clash = |(key, old): &(String, String)| format!("'{key}' already has a value ({old})");
+    Err(match map {
+        MetadataMap::Labels => {
+            let message: Vec<String> =
+                clashes.iter().map(|clash| describe_clash(clash) + ", and --overwrite is false").collect();
+            Failure::client(if message.len() > 1 { format!("[{}]", message.join(", ")) } else { message.concat() })
         }
-        What::Annotations => {
-            let said: Vec<String> = clashes.iter().map(had).collect();
-            let list = said.join(", ");
-            Failure::text_of(format!("--overwrite is false but found the following declared annotation(s): {list}"))
+        MetadataMap::Annotations => {
+            let message: Vec<String> = clashes.iter().map(describe_clash).collect();
+            let list = message.join(", ");
+            Failure::client(format!("--overwrite is false but found the following declared annotation(s): {list}"))
         }
     })
 }

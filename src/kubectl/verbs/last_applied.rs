@@ -1,4 +1,4 @@
-//! `kubectl apply view-last-applied`: what `apply` was given the last time.
+//! `kubectl apply view-last-applied`.
 //!
 //! Source: `kubectl/pkg/cmd/apply/apply_view_last_applied.go`.
 
@@ -12,20 +12,16 @@ use podlab_model::{Meta, json_text, yaml};
 use super::apply::LAST_APPLIED;
 use super::change;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &["f+filename", "k:kustomize", "R!recursive", "!all", "l:selector", "o:output"];
 
-/// Runs it. An object that was never applied has nothing to show, and nothing is said of it.
-///
-/// # Errors
-/// In kubectl's words.
+/// Objects that were never applied are skipped silently.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let output = flags.text("output").unwrap_or("yaml");
     if !matches!(output, "yaml" | "json") {
-        let said = format!("Unexpected -o output mode: {output}, the flag 'output' must be one of yaml|json");
-        return Err(Failure::usage("apply view-last-applied", &said));
+        let message = format!("Unexpected -o output mode: {output}, the flag 'output' must be one of yaml|json");
+        return Err(Failure::usage("apply view-last-applied", &message));
     }
-    let found = change::targets(session, flags, &flags.args)?;
+    let found = change::fetch_targets(session, flags, &flags.args)?;
     for item in &found.items {
         let applied = item.object.meta().annotation(LAST_APPLIED);
         let Some(value) = applied.and_then(|text| serde_json::from_str::<Value>(text).ok()) else { continue };
@@ -34,5 +30,5 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             _ => yaml::write(&value),
         });
     }
-    Failure::all(found.failures)
+    Failure::aggregate(found.failures)
 }

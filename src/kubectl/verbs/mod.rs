@@ -1,4 +1,4 @@
-//! The verbs, one file each. What people type for them, and their flags, is in the table of [`commands`](super::commands).
+//! The kubectl commands, one module each. The table in [`commands`](super::commands) maps command names to them.
 
 pub mod api_resources;
 pub mod apply;
@@ -27,7 +27,6 @@ pub mod label;
 pub mod last_applied;
 pub mod logs;
 pub mod patch;
-pub mod pods_of;
 pub mod port_forward;
 pub mod replace;
 pub mod rolling_update;
@@ -38,5 +37,6 @@ pub mod server_side_apply;
 pub mod set;
 pub mod sorting;
 pub mod taint;
+pub mod target_pods;
 pub mod top;
 pub mod wait;

@@ -1,4 +1,4 @@
-//! `kubectl replace`: the manifest takes the place of the object.
+//! `kubectl replace`.
 //!
 //! Source: `kubectl/pkg/cmd/replace/replace.go`.
 
@@ -8,14 +8,13 @@ use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::manifests::{self, Manifest};
 use crate::output::{self, DryRun, Format};
-use crate::session::{Session, object_of};
+use crate::session::{Session, into_object};
 use podlab_apiserver::{Body, Verb};
 use podlab_model::{Meta, ObjectKey};
 use podlab_printers::manifest as printed;
 
 use super::apply::with_last_applied;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -28,17 +27,13 @@ pub const FLAGS: &[&str] = &[
     ":subresource",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if !manifests::are_named(flags) {
+    if !manifests::has_file_flags(flags) {
         return Err(Failure::usage("replace", "Must specify --filename to replace"));
     }
-    for unknown in ["force", "subresource"] {
-        if flags.has(unknown) {
-            return Err(Failure::not_modelled(&format!("replace --{unknown}")));
+    for unsupported in ["force", "subresource"] {
+        if flags.has(unsupported) {
+            return Err(Failure::not_modelled(&format!("replace --{unsupported}")));
         }
     }
     let (manifests, mut failures) = manifests::read(session, flags)?;
@@ -46,19 +41,19 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         match replace(session, flags, manifest) {
             Ok(()) => {}
             Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure.from_source("replacing", &manifest.source)),
+            Err(failure) => failures.push(failure.with_source("replacing", &manifest.source)),
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
 fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::of(flags)?, DryRun::of(flags)?);
+    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let live = session.get(&key)?;
     let has_config = live.meta().annotation(super::apply::LAST_APPLIED).is_some();
     let mut value = manifest.value.clone();
-    if flags.yes("save-config") || has_config {
+    if flags.is_true("save-config") || has_config {
         value = with_last_applied(&value);
     }
     let has_revision =
@@ -69,8 +64,8 @@ fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Res
     if dry_run != DryRun::Client {
         let mut request = session.request(Verb::Update, key.kind, &key.namespace).named(key.name.clone());
         request.options.dry_run = dry_run == DryRun::Server;
-        request.options.field_validation = manifests::validation(flags)?;
-        value = printed::value(&object_of(session.call(request.body(Body::Manifest(value)))?)?);
+        request.options.field_validation = manifests::field_validation(flags)?;
+        value = printed::value(&into_object(session.call(request.body(Body::Manifest(value)))?)?);
     }
-    output::changed(session, &format, key.kind, &value, "replaced", dry_run)
+    output::print_changed(session, &format, key.kind, &value, "replaced", dry_run)
 }

@@ -7,14 +7,13 @@ use serde_json::json;
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::output::{self, DryRun, Format};
-use crate::resources::Found;
+use crate::resources::FetchedObject;
 use crate::session::Session;
 use podlab_apiserver::{Body, Payload, Subresource, Verb};
 use podlab_printers::manifest as printed;
 
 use super::change;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -29,45 +28,47 @@ pub const FLAGS: &[&str] = &[
     "?dry-run=unchanged",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !flags.has("replicas") {
-        return Err(Failure::text_of("required flag(s) \"replicas\" not set"));
+        return Err(Failure::client("required flag(s) \"replicas\" not set"));
     }
     let replicas = flags.number("replicas").filter(|&count| count >= 0).and_then(|count| i32::try_from(count).ok());
     let Some(replicas) = replicas else {
-        let said = "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0";
-        return Err(Failure::text_of(said));
+        let message = "The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0";
+        return Err(Failure::client(message));
     };
     let current = flags.number("current-replicas").unwrap_or(-1);
     if current < -1 {
-        return Err(Failure::text_of("The --current-replicas must specify an integer of -1 or greater"));
+        return Err(Failure::client("The --current-replicas must specify an integer of -1 or greater"));
     }
-    let found = change::targets(session, flags, &flags.args)?;
+    let found = change::fetch_targets(session, flags, &flags.args)?;
     if found.items.is_empty() {
         let why: Vec<String> = found.failures.iter().map(Failure::message).collect();
-        return Err(Failure::text_of(format!("no objects passed to scale {}", why.join(", ")).trim_end()));
+        return Err(Failure::client(format!("no objects passed to scale {}", why.join(", ")).trim_end()));
     }
     for item in &found.items {
-        one(session, flags, item, replicas, current)?;
+        scale_object(session, flags, item, replicas, current)?;
     }
-    Failure::all(found.failures)
+    Failure::aggregate(found.failures)
 }
 
-fn one(session: &mut Session<'_>, flags: &Flags, item: &Found, replicas: i32, current: i64) -> Result<(), Failure> {
-    let (format, dry_run) = (Format::of(flags)?, DryRun::of(flags)?);
+fn scale_object(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    item: &FetchedObject,
+    replicas: i32,
+    current: i64,
+) -> Result<(), Failure> {
+    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let key = item.object.key();
     if !key.kind.info().subresources.contains(&"scale") {
-        let said = "the server could not find the requested resource";
-        return Err(Failure::Plain(format!("Error from server (NotFound): {said}")));
+        let message = "the server could not find the requested resource";
+        return Err(Failure::Plain(format!("Error from server (NotFound): {message}")));
     }
     if let Some(wanted) = flags.text("resource-version").filter(|wanted| !wanted.is_empty()) {
-        let held = item.object.meta().resource_version.as_deref().unwrap_or_default();
-        if held != wanted {
-            return Err(Failure::text_of(format!("Expected resource version to be {wanted}, was {held}")));
+        let actual = item.object.meta().resource_version.as_deref().unwrap_or_default();
+        if actual != wanted {
+            return Err(Failure::client(format!("Expected resource version to be {wanted}, was {actual}")));
         }
     }
     if dry_run != DryRun::Client {
@@ -79,8 +80,8 @@ fn one(session: &mut Session<'_>, flags: &Flags, item: &Found, replicas: i32, cu
             if let Payload::Scale(scale) = session.call(read)?.payload
                 && i64::from(scale.spec_replicas) != current
             {
-                let said = format!("Expected replicas to be {current}, was {}", scale.spec_replicas);
-                return Err(Failure::text_of(said));
+                let message = format!("Expected replicas to be {current}, was {}", scale.spec_replicas);
+                return Err(Failure::client(message));
             }
         }
         let mut write = request(session, Verb::Update).body(Body::Scale(replicas));
@@ -89,5 +90,5 @@ fn one(session: &mut Session<'_>, flags: &Flags, item: &Found, replicas: i32, cu
     }
     let mut value = printed::value(&item.object);
     value["spec"]["replicas"] = json!(replicas);
-    output::changed(session, &format, key.kind, &value, "scaled", dry_run)
+    output::print_changed(session, &format, key.kind, &value, "scaled", dry_run)
 }

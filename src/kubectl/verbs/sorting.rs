@@ -1,4 +1,4 @@
-//! `--sort-by`: objects in the order of one of their fields.
+//! `--sort-by`: sorts objects by a JSONPath field.
 //!
 //! Source: `kubectl/pkg/cmd/get/sorter.go`.
 
@@ -10,37 +10,40 @@ use crate::failure::Failure;
 use podlab_model::Quantity;
 use podlab_model::jsonpath::Template;
 
-/// How the refusal begins when no object has the field to sort by.
+/// The prefix of the error when no object has the field.
 pub const NO_FIELD: &str = "couldn't find any field";
-/// Up to this many, Go's sort inserts one by one, which shows when fields are missing.
-const INSERTION_MAX: usize = 12;
+/// Go uses insertion sort up to this length, which affects the order of objects that lack the field.
+const INSERTION_SORT_MAX: usize = 12;
 
 /// Sorts `items` by the field at `path`; those without it come first.
 ///
 /// # Errors
-/// When the path is none, or no object has such a field.
+/// When the path is invalid, or no object has the field.
 pub fn by_path<T>(items: &mut Vec<T>, path: &str, value_of: impl Fn(&T) -> Value) -> Result<(), Failure> {
-    let wrong = |error: &dyn std::fmt::Display| Failure::text_of(error.to_string());
-    let template = Template::parse(&relaxed(path)).map_err(|error| wrong(&error))?;
+    let to_failure = |error: &dyn std::fmt::Display| Failure::client(error.to_string());
+    let template = Template::parse(&relaxed_json_path(path)).map_err(|error| to_failure(&error))?;
     let mut keyed = Vec::new();
     for item in items.drain(..) {
-        let found = template.find(&value_of(&item)).map_err(|error| wrong(&error))?;
+        let found = template.find(&value_of(&item)).map_err(|error| to_failure(&error))?;
         keyed.push((found.into_iter().flatten().next(), item));
     }
     if keyed.len() > 1 && keyed.iter().all(|(value, _)| value.is_none()) {
-        return Err(Failure::text_of(format!("{NO_FIELD} with path {:?} in the list of objects", relaxed(path))));
+        return Err(Failure::client(format!(
+            "{NO_FIELD} with path {:?} in the list of objects",
+            relaxed_json_path(path)
+        )));
     }
-    if keyed.len() <= INSERTION_MAX {
+    if keyed.len() <= INSERTION_SORT_MAX {
         for end in 1..keyed.len() {
-            let mut place = end;
-            while place > 0 && is_before(keyed[place].0.as_ref(), keyed[place - 1].0.as_ref()) {
-                keyed.swap(place, place - 1);
-                place -= 1;
+            let mut index = end;
+            while index > 0 && is_before(keyed[index].0.as_ref(), keyed[index - 1].0.as_ref()) {
+                keyed.swap(index, index - 1);
+                index -= 1;
             }
         }
     } else {
         keyed.sort_by(|(one, _), (other, _)| match (one, other) {
-            (Some(one), Some(other)) => order(one, other),
+            (Some(one), Some(other)) => compare_values(one, other),
             (one, other) => one.is_some().cmp(&other.is_some()),
         });
     }
@@ -48,8 +51,8 @@ pub fn by_path<T>(items: &mut Vec<T>, path: &str, value_of: impl Fn(&T) -> Value
     Ok(())
 }
 
-/// A path as people type it: `.a`, `a`, `{.a}` all mean `{.a}`.
-pub fn relaxed(path: &str) -> String {
+/// Normalizes `.a`, `a` and `{.a}` to `{.a}`.
+pub fn relaxed_json_path(path: &str) -> String {
     let inner = path.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(path);
     format!("{{.{}}}", inner.strip_prefix('.').unwrap_or(inner))
 }
@@ -58,11 +61,11 @@ fn is_before(one: Option<&Value>, other: Option<&Value>) -> bool {
     match (one, other) {
         (None, _) => true,
         (_, None) => false,
-        (Some(one), Some(other)) => order(one, other) == Ordering::Less,
+        (Some(one), Some(other)) => compare_values(one, other) == Ordering::Less,
     }
 }
 
-fn order(one: &Value, other: &Value) -> Ordering {
+fn compare_values(one: &Value, other: &Value) -> Ordering {
     match (one, other) {
         (Value::Number(one), Value::Number(other)) => match (one.as_i64(), other.as_i64()) {
             (Some(one), Some(other)) => one.cmp(&other),
@@ -70,15 +73,15 @@ fn order(one: &Value, other: &Value) -> Ordering {
         },
         (Value::String(one), Value::String(other)) => match (Quantity::parse(one), Quantity::parse(other)) {
             (Ok(one), Ok(other)) => one.cmp(&other),
-            _ => natural(one, other),
+            _ => compare_natural(one, other),
         },
         (Value::Bool(one), Value::Bool(other)) => one.cmp(other),
         _ => one.to_string().cmp(&other.to_string()),
     }
 }
 
-/// Texts in the order in which people count: `web-2` before `web-10`.
-fn natural(one: &str, other: &str) -> Ordering {
+/// Natural sort order: `web-2` before `web-10`.
+fn compare_natural(one: &str, other: &str) -> Ordering {
     let (mut one, mut other) = (one, other);
     loop {
         let digits = |text: &str| text.len() - text.trim_start_matches(|letter: char| letter.is_ascii_digit()).len();

@@ -15,68 +15,63 @@ use podlab_printers::manifest as printed;
 
 use super::change;
 
-/// Its flags.
 pub const FLAGS: &[&str] =
     &["!all", "l:selector", "!overwrite", "o:output", "?dry-run=unchanged", "?validate=strict", ":field-manager"];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let is_taint = |word: &&String| word.contains(['=', ':']) || word.ends_with('-');
-    let cut = flags.args.iter().position(|word| is_taint(&word)).unwrap_or(flags.args.len());
-    let (words, specs) = flags.args.split_at(cut);
-    if let Some(word) = specs.iter().find(|word| !is_taint(word)) {
-        let said = format!("all resources must be specified before taint changes: {word}");
-        return Err(Failure::text_of(said));
+    let is_taint = |arg: &&String| arg.contains(['=', ':']) || arg.ends_with('-');
+    let cut = flags.args.iter().position(|arg| is_taint(&arg)).unwrap_or(flags.args.len());
+    let (resource_args, specs) = flags.args.split_at(cut);
+    if let Some(arg) = specs.iter().find(|arg| !is_taint(arg)) {
+        let message = format!("all resources must be specified before taint changes: {arg}");
+        return Err(Failure::client(message));
     }
-    let Some((type_, names)) = words.split_first() else {
-        return Err(Failure::text_of("one or more resources must be specified as <resource> <name>"));
+    let Some((type_, names)) = resource_args.split_first() else {
+        return Err(Failure::client("one or more resources must be specified as <resource> <name>"));
     };
     if specs.is_empty() {
-        return Err(Failure::text_of("at least one taint update is required"));
+        return Err(Failure::client("at least one taint update is required"));
     }
-    let (added, removed) = read_all(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
-    if resources::kind(type_)? != Kind::Node {
-        let said = format!("invalid resource type {}, only node types are supported", type_.to_lowercase());
-        return Err(Failure::text_of(said));
+    let (added, removed) = parse_taints(specs).map_err(|failure| Failure::usage("taint", &failure.message()))?;
+    if resources::builtin_kind(type_)? != Kind::Node {
+        let message = format!("invalid resource type {}, only node types are supported", type_.to_lowercase());
+        return Err(Failure::client(message));
     }
-    let is_whole = flags.yes("all") || flags.has("selector");
-    if names.is_empty() && !is_whole {
-        return Err(Failure::text_of("at least one resource name must be specified since 'all' parameter is not set"));
+    let selects_many = flags.is_true("all") || flags.has("selector");
+    if names.is_empty() && !selects_many {
+        return Err(Failure::client("at least one resource name must be specified since 'all' parameter is not set"));
     }
-    let selection = if is_whole {
+    let selection = if selects_many {
         Selection::Kinds(vec![Kind::Node])
     } else {
         Selection::Named(names.iter().map(|name| ObjectKey::new(Kind::Node, "", name.as_str())).collect(), false)
     };
     let found = resources::fetch(session, flags, selection)?;
     let mut failures = found.failures;
-    let (format, dry_run) = (Format::of(flags)?, DryRun::of(flags)?);
+    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     for item in &found.items {
         let mut value = printed::value(&item.object);
-        let done = match update(&mut value, item.object.name(), flags, &added, &removed) {
-            Ok(done) => done,
+        let operation = match update_taints(&mut value, item.object.name(), flags, &added, &removed) {
+            Ok(operation) => operation,
             Err(failure) => {
                 failures.push(failure);
                 continue;
             }
         };
-        match change::send(session, &item.object, &value, dry_run) {
+        match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(patched) => {
                 let value = patched.unwrap_or(value);
-                output::changed(session, &format, Kind::Node, &value, done, dry_run)?;
+                output::print_changed(session, &format, Kind::Node, &value, operation, dry_run)?;
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => failures.push(failure),
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
-/// Brings the taints of a node up to date; says what was done.
-fn update(
+/// Returns the operation to print, such as `tainted`.
+fn update_taints(
     value: &mut Value,
     node: &str,
     flags: &Flags,
@@ -87,8 +82,8 @@ fn update(
     let same = |one: &Taint, other: &Taint| one.key == other.key && one.effect == other.effect;
     let known: Vec<&str> =
         added.iter().filter(|new| old.iter().any(|old| same(new, old))).map(|new| new.key.as_str()).collect();
-    if !known.is_empty() && !flags.yes("overwrite") {
-        return Err(Failure::text_of(format!(
+    if !known.is_empty() && !flags.is_true("overwrite") {
+        return Err(Failure::client(format!(
             "node {node} already has {} taint(s) with same effect(s) and --overwrite is false",
             known.join(",")
         )));
@@ -98,44 +93,50 @@ fn update(
     let has_added = old.len() != taints.len();
     let mut has_removed = false;
     let mut missing = Vec::new();
-    for gone in removed {
+    for to_remove in removed {
         let before = taints.len();
-        taints.retain(|taint| taint.key != gone.key || !gone.effect.is_empty() && taint.effect != gone.effect);
+        taints.retain(|taint| {
+            taint.key != to_remove.key || !to_remove.effect.is_empty() && taint.effect != to_remove.effect
+        });
         has_removed = taints.len() != before;
         if !has_removed {
-            let shown = if gone.effect.is_empty() { gone.key.clone() } else { format!("{}:{}", gone.key, gone.effect) };
-            missing.push(Failure::text_of(format!("taint {shown:?} not found")));
+            let shown = if to_remove.effect.is_empty() {
+                to_remove.key.clone()
+            } else {
+                format!("{}:{}", to_remove.key, to_remove.effect)
+            };
+            missing.push(Failure::client(format!("taint {shown:?} not found")));
         }
     }
-    Failure::all(missing)?;
+    Failure::aggregate(missing)?;
     value["spec"]["taints"] = json!(taints);
     if taints.is_empty() {
         value["spec"].as_object_mut().map(|spec| spec.remove("taints"));
     }
     Ok(match (has_added, has_removed) {
-        _ if flags.yes("overwrite") => "modified",
+        _ if flags.is_true("overwrite") => "modified",
         (true, true) => "modified",
         (true, false) => "tainted",
         (false, _) => "untainted",
     })
 }
 
-fn read_all(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
+fn parse_taints(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
     let (mut added, mut removed): (Vec<Taint>, Vec<Taint>) = (Vec::new(), Vec::new());
     for spec in specs {
         if let Some(spec) = spec.strip_suffix('-') {
-            removed.push(read(spec)?);
+            removed.push(parse_taint(spec)?);
             continue;
         }
-        let taint = read(spec)?;
+        let taint = parse_taint(spec)?;
         if taint.effect.is_empty() {
-            return Err(Failure::text_of(format!("invalid taint spec: {spec}")));
+            return Err(Failure::client(format!("invalid taint spec: {spec}")));
         }
         if added.iter().any(|known| known.key == taint.key && known.effect == taint.effect) {
             let Taint { key, value, effect, .. } = &taint;
             let value = value.as_deref().unwrap_or_default();
-            let said = format!("duplicated taints with the same key and effect: {{{key} {value} {effect} <nil>}}");
-            return Err(Failure::text_of(said));
+            let message = format!("duplicated taints with the same key and effect: {{{key} {value} {effect} <nil>}}");
+            return Err(Failure::client(message));
         }
         added.push(taint);
     }
@@ -143,21 +144,21 @@ fn read_all(specs: &[String]) -> Result<(Vec<Taint>, Vec<Taint>), Failure> {
 }
 
 /// `key=value:effect`, `key:effect` or `key`.
-fn read(spec: &str) -> Result<Taint, Failure> {
-    let wrong = |more: &str| Failure::text_of(format!("invalid taint spec: {spec}{more}"));
+fn parse_taint(spec: &str) -> Result<Taint, Failure> {
+    let invalid = |more: &str| Failure::client(format!("invalid taint spec: {spec}{more}"));
     let (pair, effect) = spec.split_once(':').unwrap_or((spec, ""));
     if spec.contains(':') && !matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute") {
         return Err(match effect.contains(':') {
-            true => wrong(""),
-            false => Failure::text_of(format!("invalid taint effect: {effect}, unsupported taint effect")),
+            true => invalid(""),
+            false => Failure::client(format!("invalid taint effect: {effect}, unsupported taint effect")),
         });
     }
     // Without an effect, all of it is the key.
     let (key, value) = pair.split_once('=').filter(|_| spec.contains(':')).unwrap_or((pair, ""));
-    let mut faults = names::label_key(key);
-    faults.extend(names::label_value(value));
-    if !faults.is_empty() {
-        return Err(wrong(&format!(", {}", faults.join("; "))));
+    let mut errors = names::label_key(key);
+    errors.extend(names::label_value(value));
+    if !errors.is_empty() {
+        return Err(invalid(&format!(", {}", errors.join("; "))));
     }
     let value = (!value.is_empty()).then(|| value.to_owned());
     Ok(Taint { key: key.to_owned(), effect: effect.to_owned(), value, time_added: None })

@@ -1,7 +1,7 @@
 //! `kubectl top node` and `kubectl top pod`.
 //!
-//! Source: `kubectl/pkg/cmd/top`, `kubectl/pkg/metricsutil/metrics_printer.go`. Where the original leaves the order to chance (equal
-//! amounts under `--sort-by`, nodes without metrics) it is that of the names.
+//! Source: `kubectl/pkg/cmd/top`, `kubectl/pkg/metricsutil/metrics_printer.go`. Where upstream's order is unspecified (ties
+//! under `--sort-by`, nodes without metrics), rows are sorted by name.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -37,47 +37,44 @@ const CREATION_DELAY: SimDuration = SimDuration::from_secs(120);
 const UNKNOWN: &str = "<unknown>";
 
 /// `kubectl top node`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    check(flags, "node [NAME | -l label]", "only one of NAME or --selector can be provided")?;
-    let items = fetch(session, flags, metrics::node_metrics(), "")?;
-    let mut measured: Vec<NodeMetrics> = items.iter().filter_map(NodeMetrics::of).collect();
+    validate(flags, "node [NAME | -l label]", "only one of NAME or --selector can be provided")?;
+    let items = fetch_metrics(session, flags, metrics::node_metrics(), "")?;
+    let mut measured: Vec<NodeMetrics> = items.iter().filter_map(NodeMetrics::from_object).collect();
     if measured.is_empty() {
-        return Err(Failure::text_of("metrics not available yet"));
+        return Err(Failure::client("metrics not available yet"));
     }
     let objects = match flags.args.first() {
         Some(name) => vec![session.get(&ObjectKey::new(Kind::Node, "", name.as_str()))?],
         None => session.list(Kind::Node, "", flags.text_or_empty("selector"), "")?.items,
     };
-    let mut rooms: BTreeMap<String, BTreeMap<String, WireQuantity>> = BTreeMap::new();
+    let mut capacities: BTreeMap<String, BTreeMap<String, WireQuantity>> = BTreeMap::new();
     for node in objects.iter().filter_map(|object| object.get::<Node>()) {
         let status = node.status.as_ref();
-        let room = if flags.yes("show-capacity") {
+        let capacity = if flags.is_true("show-capacity") {
             status.and_then(|status| status.capacity.clone())
         } else {
             status.and_then(|status| status.allocatable.clone())
         };
-        rooms.insert(node.metadata.name().to_owned(), room.unwrap_or_default());
+        capacities.insert(node.metadata.name().to_owned(), capacity.unwrap_or_default());
     }
     sort(&mut measured, flags, |node| (String::new(), node.metadata.name().to_owned()), |node| node.usage);
     let mut text = String::new();
-    if !flags.yes("no-headers") {
+    if !flags.is_true("no-headers") {
         text += "NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n";
     }
     for node in &measured {
         let name = node.metadata.name();
-        let room = rooms.remove(name).unwrap_or_default();
-        let [cpu, memory] = amounts(node.usage);
+        let capacity = capacities.remove(name).unwrap_or_default();
+        let [cpu, memory] = format_usage(node.usage);
         let share = |resource: &str, used: Quantity| {
-            let room = room.get(resource).and_then(|room| Quantity::try_from(room).ok());
-            room.map_or_else(String::new, |room| format!("{}%\t", percent(used, room)))
+            let capacity = capacity.get(resource).and_then(|capacity| Quantity::try_from(capacity).ok());
+            capacity.map_or_else(String::new, |capacity| format!("{}%\t", percent(used, capacity)))
         };
-        let (of_cpu, of_memory) = (share("cpu", node.usage.cpu), share("memory", node.usage.memory));
-        text += &format!("{name}\t{cpu}\t{of_cpu}{memory}\t{of_memory}\n");
+        let (cpu_percent, memory_percent) = (share("cpu", node.usage.cpu), share("memory", node.usage.memory));
+        text += &format!("{name}\t{cpu}\t{cpu_percent}{memory}\t{memory_percent}\n");
     }
-    for name in rooms.keys() {
+    for name in capacities.keys() {
         text += &format!("{name}\t{UNKNOWN}\t{UNKNOWN}\t{UNKNOWN}\t{UNKNOWN}\t\n");
     }
     session.out(&align(&text, Spacing::TABLE));
@@ -85,43 +82,40 @@ pub fn nodes(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 /// `kubectl top pod`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    check(flags, "pod [NAME | -l label]", "only one of NAME or selector can be provided")?;
-    let is_everywhere = flags.yes("all-namespaces");
-    let namespace = if is_everywhere { "".into() } else { session.namespace() };
-    let items = fetch(session, flags, metrics::pod_metrics(), &namespace)?;
-    let mut measured: Vec<PodMetrics> = items.iter().filter_map(PodMetrics::of).collect();
+    validate(flags, "pod [NAME | -l label]", "only one of NAME or selector can be provided")?;
+    let all_namespaces = flags.is_true("all-namespaces");
+    let namespace = if all_namespaces { "".into() } else { session.namespace() };
+    let items = fetch_metrics(session, flags, metrics::pod_metrics(), &namespace)?;
+    let mut measured: Vec<PodMetrics> = items.iter().filter_map(PodMetrics::from_object).collect();
     if measured.is_empty() {
-        return nothing_measured(session, flags);
+        return report_no_metrics(session, flags);
     }
-    let place = |pod: &PodMetrics| {
-        let namespace = if is_everywhere { pod.metadata.namespace() } else { "" };
+    let sort_key = |pod: &PodMetrics| {
+        let namespace = if all_namespaces { pod.metadata.namespace() } else { "" };
         (namespace.to_owned(), pod.metadata.name().to_owned())
     };
-    sort(&mut measured, flags, place, PodMetrics::total);
-    let by_container = flags.yes("containers");
+    sort(&mut measured, flags, sort_key, PodMetrics::total);
+    let by_container = flags.is_true("containers");
     let mut text = String::new();
-    if !flags.yes("no-headers") {
+    if !flags.is_true("no-headers") {
         let (namespace, pod) =
-            (if is_everywhere { "NAMESPACE\t" } else { "" }, if by_container { "POD\t" } else { "" });
+            (if all_namespaces { "NAMESPACE\t" } else { "" }, if by_container { "POD\t" } else { "" });
         text += &format!("{namespace}{pod}NAME\tCPU(cores)\tMEMORY(bytes)\t\n");
     }
     for pod in &measured {
-        let mut start = if is_everywhere { format!("{}\t", pod.metadata.namespace()) } else { String::new() };
-        start += &format!("{}\t", pod.metadata.name());
+        let mut prefix = if all_namespaces { format!("{}\t", pod.metadata.namespace()) } else { String::new() };
+        prefix += &format!("{}\t", pod.metadata.name());
         if !by_container {
-            text += &line(&start, pod.total());
+            text += &line(&prefix, pod.total());
             continue;
         }
         let mut containers: Vec<_> = pod.containers.iter().collect();
         sort(&mut containers, flags, |(name, _)| (String::new(), (*name).clone()), |(_, usage)| **usage);
-        containers.iter().for_each(|(name, usage)| text += &line(&format!("{start}{name}\t"), **usage));
+        containers.iter().for_each(|(name, usage)| text += &line(&format!("{prefix}{name}\t"), **usage));
     }
-    if flags.yes("sum") {
-        let empty = "\t".repeat(1 + usize::from(is_everywhere) + usize::from(by_container));
+    if flags.is_true("sum") {
+        let empty = "\t".repeat(1 + usize::from(all_namespaces) + usize::from(by_container));
         let zero = Usage { cpu: Quantity::ZERO, memory: Quantity::from_bytes(0) };
         let add = |all: Usage, one: Usage| Usage { cpu: all.cpu + one.cpu, memory: all.memory + one.memory };
         text += &format!("{empty}________\t________\t\n");
@@ -131,27 +125,32 @@ pub fn pods(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     Ok(())
 }
 
-fn check(flags: &Flags, usage: &str, both: &str) -> Result<(), Failure> {
+fn validate(flags: &Flags, usage: &str, conflict_message: &str) -> Result<(), Failure> {
     if flags.args.len() > 1 {
         let command = format!("top {}", usage.split(' ').next().unwrap_or_default());
         return Err(Failure::usage(&command, usage));
     }
     if !matches!(flags.text_or_empty("sort-by"), "" | "cpu" | "memory") {
-        return Err(Failure::text_of("--sort-by accepts only cpu or memory"));
+        return Err(Failure::client("--sort-by accepts only cpu or memory"));
     }
     if !flags.args.is_empty() && (flags.has("selector") || flags.has("field-selector")) {
-        return Err(Failure::text_of(both));
+        return Err(Failure::client(conflict_message));
     }
-    if flags.yes("show-swap") {
+    if flags.is_true("show-swap") {
         return Err(Failure::not_modelled("--show-swap"));
     }
     Ok(())
 }
 
-/// What the metrics API tells of one object, or of all that the selectors leave.
-fn fetch(session: &mut Session<'_>, flags: &Flags, kind: Kind, namespace: &str) -> Result<Vec<Object>, Failure> {
+/// The metrics of the named object, or of all that match the selectors.
+fn fetch_metrics(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    kind: Kind,
+    namespace: &str,
+) -> Result<Vec<Object>, Failure> {
     if !session.has_metrics()? {
-        return Err(Failure::text_of("Metrics API not available"));
+        return Err(Failure::client("Metrics API not available"));
     }
     if let Some(name) = flags.args.first() {
         return Ok(vec![session.get(&ObjectKey::new(kind, namespace, name.as_str()))?]);
@@ -161,7 +160,7 @@ fn fetch(session: &mut Session<'_>, flags: &Flags, kind: Kind, namespace: &str) 
 }
 
 /// Why there are no metrics: there are no Pods, or they are too young. Source: `verifyEmptyMetrics`.
-fn nothing_measured(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
+fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let namespace = session.namespace();
     let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
     let found = session.list(Kind::Pod, &namespace, labels, fields)?.items;
@@ -170,13 +169,13 @@ fn nothing_measured(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
         let age = created.map(|at| session.now().since(time::sim_time(at.0))).unwrap_or_default();
         if age > CREATION_DELAY {
             let name = format!("{}/{}", pod.namespace(), pod.name());
-            return Err(Failure::text_of(format!("Metrics not available for pod {name}, age: {age}")));
+            return Err(Failure::client(format!("Metrics not available for pod {name}, age: {age}")));
         }
     }
     if !found.is_empty() {
-        return Err(Failure::text_of("metrics not available yet"));
+        return Err(Failure::client("metrics not available yet"));
     }
-    if flags.yes("all-namespaces") {
+    if flags.is_true("all-namespaces") {
         session.err_line("No resources found");
     } else {
         session.err_line(&format!("No resources found in {namespace} namespace."));
@@ -194,16 +193,16 @@ fn sort<T>(items: &mut [T], flags: &Flags, name: impl Fn(&T) -> (String, String)
     }
 }
 
-fn line(start: &str, usage: Usage) -> String {
-    let [cpu, memory] = amounts(usage);
-    format!("{start}{cpu}\t{memory}\t\n")
+fn line(prefix: &str, usage: Usage) -> String {
+    let [cpu, memory] = format_usage(usage);
+    format!("{prefix}{cpu}\t{memory}\t\n")
 }
 
-fn amounts(usage: Usage) -> [String; 2] {
+fn format_usage(usage: Usage) -> [String; 2] {
     [format!("{}m", usage.cpu.milli_value()), format!("{}Mi", usage.memory.value() >> 20)]
 }
 
-fn percent(used: Quantity, room: Quantity) -> i128 {
-    let room = i128::from(room.milli_value());
-    if room == 0 { 0 } else { i128::from(used.milli_value()) * 100 / room }
+fn percent(used: Quantity, capacity: Quantity) -> i128 {
+    let capacity = i128::from(capacity.milli_value());
+    if capacity == 0 { 0 } else { i128::from(used.milli_value()) * 100 / capacity }
 }

@@ -2,7 +2,7 @@
 //!
 //! Models `localStorageEviction` in `pkg/kubelet/eviction/eviction_manager.go`.
 
-use podlab_machine::{Claim, Machine};
+use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
 
 use super::manager;
@@ -25,7 +25,9 @@ pub fn over_limit(worker: &PodWorker, machine: &Machine) -> Option<(PodNumber, T
 fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
     worker.pod.spec.volumes.as_deref().unwrap_or_default().iter().find_map(|volume| {
         let limit = volume.empty_dir.as_ref()?.size_limit.as_ref()?;
-        let Claim::Pod(handle) = &worker.volumes.mounted.get(volume.name.as_str())?.claim else { return None };
+        let VolumeCleanup::Pod(handle) = &worker.volumes.mounted.get(volume.name.as_str())?.cleanup else {
+            return None;
+        };
         let used = machine.volume(handle).filter(|it| !it.options.in_memory).map_or(0, |volume| volume.used);
         let most = Quantity::parse(&limit.0).map_or(i64::MAX, Quantity::value);
         let is_over = i64::try_from(used).unwrap_or(i64::MAX) > most;

@@ -4,7 +4,7 @@
 
 use std::cmp::Reverse;
 
-use podlab_machine::{Claim, Machine};
+use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
 
 use super::threshold::Resource;
@@ -53,15 +53,15 @@ pub fn disk_of(worker: &PodWorker, machine: &Machine) -> u64 {
 
 fn inodes_of(worker: &PodWorker, machine: &Machine) -> u64 {
     let containers: u64 = worker.slots.iter().filter_map(|slot| slot.current).map(|id| machine.inodes_of(id)).sum();
-    containers + local_volumes(worker, machine).map(|volume| volume.directory.count()).sum::<u64>()
+    containers + local_volumes(worker, machine).map(|volume| volume.directory.inode_count()).sum::<u64>()
 }
 
 fn local_volumes<'a>(
     worker: &'a PodWorker,
     machine: &'a Machine,
 ) -> impl Iterator<Item = &'a podlab_machine::fs::Volume> + 'a {
-    let mounted = worker.volumes.mounted.values().filter_map(|mounted| match &mounted.claim {
-        Claim::Pod(handle) => machine.volume(handle),
+    let mounted = worker.volumes.mounted.values().filter_map(|mounted| match &mounted.cleanup {
+        VolumeCleanup::Pod(handle) => machine.volume(handle),
         _ => None,
     });
     mounted.filter(|volume| volume.is_node_local && !volume.options.in_memory)

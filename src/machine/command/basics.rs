@@ -3,13 +3,12 @@
 use super::Context;
 use crate::fs::path;
 
-/// What the calendar shows when the cluster is born, in seconds since 1970: 2026-01-01T00:00:00Z.
-pub const BIRTH: i64 = 1_767_225_600;
+/// The Unix time at which the simulation starts: 2026-01-01T00:00:00Z.
+pub const START_UNIX_SECONDS: i64 = 1_767_225_600;
 
-/// `pwd`
 pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
     let cwd = context.cwd();
-    context.line(&cwd);
+    context.print_line(&cwd);
     0
 }
 
@@ -19,7 +18,7 @@ pub fn basename(context: &mut Context<'_, '_>) -> i32 {
     let Some(file) = operands.first() else { return 1 };
     let name = path::base_name(file);
     let name = operands.get(1).and_then(|suffix| name.strip_suffix(suffix)).unwrap_or(name);
-    context.line(name);
+    context.print_line(name);
     0
 }
 
@@ -27,12 +26,12 @@ pub fn basename(context: &mut Context<'_, '_>) -> i32 {
 pub fn dirname(context: &mut Context<'_, '_>) -> i32 {
     let (_, operands) = context.options();
     let Some(file) = operands.first() else { return 1 };
-    let folder = match file.trim_end_matches('/').rsplit_once('/') {
+    let directory = match file.trim_end_matches('/').rsplit_once('/') {
         Some(("", _)) => "/",
-        Some((folder, _)) => folder,
+        Some((directory, _)) => directory,
         None => ".",
     };
-    context.line(folder);
+    context.print_line(directory);
     0
 }
 
@@ -42,7 +41,7 @@ pub fn which(context: &mut Context<'_, '_>) -> i32 {
     let mut status = 0;
     for name in &context.argv[1..] {
         match context.kernel.which(context.host, search.as_deref(), name) {
-            Some(file) => context.line(&file),
+            Some(file) => context.print_line(&file),
             None => status = 1,
         }
     }

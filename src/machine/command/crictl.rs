@@ -1,19 +1,17 @@
-//! `crictl`: what the container runtime of a machine knows. Formats: `cmd/crictl` of cri-tools.
+//! `crictl`: inspects the container runtime of a node. Formats: `cmd/crictl` of cri-tools.
 
 use regex::Regex;
 
 use super::Context;
 use super::filter::arguments::Arguments;
-use crate::cri::{ContainerState, Sender};
+use crate::cri::{ContainerState, SignalSender};
 use crate::kernel::{Container, Sandbox};
 use crate::signal::Signal;
 use podlab_engine::SimTime;
 
-/// How many digits of an id are shown.
-const SHORT: usize = 13;
-/// The least width of a column, and what separates columns.
-const COLUMN: usize = 20;
-const GAP: usize = 3;
+const SHORT_ID_LENGTH: usize = 13;
+const COLUMN_WIDTH_MIN: usize = 20;
+const COLUMN_PADDING: usize = 3;
 
 /// `crictl ps|pods|images|logs|stop`
 pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
@@ -25,10 +23,10 @@ pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
         context.err.extend_from_slice(text.as_bytes());
         return 1;
     }
-    // Options may stand before the command: `crictl --debug ps`.
-    let at = context.argv[1..].iter().position(|word| !word.starts_with('-')).map(|at| at + 1);
+    // Options may precede the subcommand: `crictl --debug ps`.
+    let at = context.argv[1..].iter().position(|arg| !arg.starts_with('-')).map(|at| at + 1);
     let command = at.map_or("help", |at| context.argv[at].as_str());
-    let arguments = Arguments::read(at.map_or(&[][..], |at| &context.argv[at + 1..]), "lnp");
+    let arguments = Arguments::parse(at.map_or(&[][..], |at| &context.argv[at + 1..]), "lnp");
     let result = match command {
         "ps" => ps(context, &arguments),
         "pods" | "p" => pods(context, &arguments),
@@ -48,28 +46,28 @@ pub fn crictl(context: &mut Context<'_, '_>) -> i32 {
 
 /// All Pods of the machine.
 fn sandboxes<'c>(context: &'c Context<'_, '_>) -> impl Iterator<Item = &'c Sandbox> {
-    let others = context.kernel.shared.neighbours.iter().map(|sandbox| &**sandbox);
+    let others = context.kernel.shared.other_sandboxes.iter().map(|sandbox| &**sandbox);
     std::iter::once(&*context.kernel.sandbox).chain(others)
 }
 
-fn short(id: &str) -> String {
-    id.trim_start_matches("sha256:").chars().take(SHORT).collect()
+fn short_id(id: &str) -> String {
+    id.trim_start_matches("sha256:").chars().take(SHORT_ID_LENGTH).collect()
 }
 
-/// A table as Go's tabwriter makes it.
-fn table(context: &mut Context<'_, '_>, rows: &[Vec<String>]) {
+/// Aligns columns like Go's tabwriter.
+fn print_table(context: &mut Context<'_, '_>, rows: &[Vec<String>]) {
     let widths: Vec<usize> = (0..rows.first().map_or(0, Vec::len))
-        .map(|at| rows.iter().map(|row| row[at].len() + GAP).max().unwrap_or(0).max(COLUMN))
+        .map(|at| rows.iter().map(|row| row[at].len() + COLUMN_PADDING).max().unwrap_or(0).max(COLUMN_WIDTH_MIN))
         .collect();
     let cell = |(at, cell): (usize, &String), last: usize| match at == last {
         true => format!("{cell}\n"),
         false => format!("{cell:<width$}", width = widths[at]),
     };
     let text: String = rows.iter().flat_map(|row| row.iter().enumerate().map(|it| cell(it, row.len() - 1))).collect();
-    context.say(&text);
+    context.print(&text);
 }
 
-fn titles(names: &[&str]) -> Vec<String> {
+fn header_row(names: &[&str]) -> Vec<String> {
     names.iter().map(|name| (*name).to_owned()).collect()
 }
 
@@ -84,26 +82,26 @@ fn ps(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String
     found.sort_by_key(|(_, container)| std::cmp::Reverse((container.created_at, container.id)));
     if arguments.letters.contains('q') {
         let ids: String = found.iter().map(|(_, container)| format!("{}\n", container.id)).collect();
-        context.say(&ids);
+        context.print(&ids);
         return Ok(());
     }
     let now = context.kernel.now;
     let mut rows =
-        vec![titles(&["CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"])];
+        vec![header_row(&["CONTAINER", "IMAGE", "CREATED", "STATE", "NAME", "ATTEMPT", "POD ID", "POD", "NAMESPACE"])];
     rows.extend(found.iter().map(|(sandbox, container)| {
         vec![
-            short(&container.id.to_string()),
-            short(&container.image.info.id),
-            ago(container.created_at, now),
+            short_id(&container.id.to_string()),
+            short_id(&container.image.info.id),
+            format_age(container.created_at, now),
             format!("{:?}", container.state),
             container.config.name.to_string(),
             container.config.attempt.to_string(),
-            short(&sandbox.id.to_string()),
+            short_id(&sandbox.id.to_string()),
             sandbox.config.name.to_string(),
             sandbox.config.namespace.to_string(),
         ]
     }));
-    table(context, &rows);
+    print_table(context, &rows);
     Ok(())
 }
 
@@ -112,15 +110,15 @@ fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
     found.sort_by_key(|sandbox| std::cmp::Reverse((sandbox.created_at, sandbox.id)));
     if arguments.letters.contains('q') {
         let ids: String = found.iter().map(|sandbox| format!("{}\n", sandbox.id)).collect();
-        context.say(&ids);
+        context.print(&ids);
         return Ok(());
     }
     let now = context.kernel.now;
-    let mut rows = vec![titles(&["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"])];
+    let mut rows = vec![header_row(&["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"])];
     rows.extend(found.iter().map(|sandbox| {
         vec![
-            short(&sandbox.id.to_string()),
-            ago(sandbox.created_at, now),
+            short_id(&sandbox.id.to_string()),
+            format_age(sandbox.created_at, now),
             if sandbox.is_ready { "Ready" } else { "NotReady" }.to_owned(),
             sandbox.config.name.to_string(),
             sandbox.config.namespace.to_string(),
@@ -128,27 +126,27 @@ fn pods(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), Stri
             "(default)".to_owned(),
         ]
     }));
-    table(context, &rows);
+    print_table(context, &rows);
     Ok(())
 }
 
 fn images(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
-    let mut rows = vec![titles(&["IMAGE", "TAG", "IMAGE ID", "SIZE"])];
+    let mut rows = vec![header_row(&["IMAGE", "TAG", "IMAGE ID", "SIZE"])];
     rows.extend(context.kernel.shared.images.iter().map(|image| {
         let tag = image.reference.tag.clone().unwrap_or_else(|| "<none>".to_owned());
-        vec![image.reference.name(), tag, short(&image.info.id), decimal(image.info.size)]
+        vec![image.reference.name(), tag, short_id(&image.info.id), format_size(image.info.size)]
     }));
     if arguments.letters.contains('q') {
         let ids: String = context.kernel.shared.images.iter().map(|image| format!("{}\n", image.info.id)).collect();
-        context.say(&ids);
+        context.print(&ids);
     } else {
-        table(context, &rows);
+        print_table(context, &rows);
     }
     Ok(())
 }
 
-/// The container whose id begins so.
-fn find<'c>(context: &'c Context<'_, '_>, arguments: &Arguments) -> Result<&'c Container, String> {
+/// Finds a container by ID prefix.
+fn find_container<'c>(context: &'c Context<'_, '_>, arguments: &Arguments) -> Result<&'c Container, String> {
     let Some(id) = arguments.operands.first() else { return Err("ID cannot be empty".to_owned()) };
     let mut all = sandboxes(context).flat_map(|sandbox| sandbox.containers.values());
     all.find(|container| container.id.to_string().starts_with(id.as_str())).ok_or_else(|| {
@@ -157,28 +155,29 @@ fn find<'c>(context: &'c Context<'_, '_>, arguments: &Arguments) -> Result<&'c C
 }
 
 fn logs(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
-    let container = find(context, arguments)?;
+    let container = find_container(context, arguments)?;
     let last = arguments.number('n').unwrap_or(usize::MAX);
     let lines: Vec<String> = container.log.lines().rev().take(last).map(|line| format!("{}\n", line.text)).collect();
     let text: String = lines.into_iter().rev().collect();
-    context.say(&text);
+    context.print(&text);
     Ok(())
 }
 
 /// Without a timeout the runtime does not wait: the container is killed.
 fn stop(context: &mut Context<'_, '_>, arguments: &Arguments) -> Result<(), String> {
-    let container = find(context, arguments)?;
+    let container = find_container(context, arguments)?;
     let (id, init) = (container.id, container.init);
-    let cause = context.kernel.sandbox.processes.get(&context.host).map_or_else(Default::default, |own| own.cause);
+    let cause =
+        context.kernel.sandbox.processes.get(&context.host).map_or_else(Default::default, |caller| caller.cause);
     if let Some(init) = init {
-        context.kernel.signal_any(init, Signal::Kill, Sender::Outside, cause);
+        context.kernel.signal_any(init, Signal::Kill, SignalSender::Runtime, cause);
     }
-    context.line(&id.to_string());
+    context.print_line(&id.to_string());
     Ok(())
 }
 
 /// `About a minute ago`. Source: `HumanDuration` of docker/go-units.
-fn ago(since: SimTime, now: SimTime) -> String {
+fn format_age(since: SimTime, now: SimTime) -> String {
     let seconds = now.since(since).as_secs();
     let (minutes, hours) = (seconds / 60, (seconds + 1_800) / 3_600);
     let text = match () {
@@ -195,8 +194,8 @@ fn ago(since: SimTime, now: SimTime) -> String {
     text + " ago"
 }
 
-/// `72.1MB`: three digits that count, in thousands.
-fn decimal(bytes: u64) -> String {
+/// `72.1MB`: three significant digits, decimal units.
+fn format_size(bytes: u64) -> String {
     let (mut unit, mut size) = (0, 1_u64);
     while unit < 4 && bytes / size >= 1_000 {
         unit += 1;

@@ -5,32 +5,31 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
 use super::Context;
-use super::basics::BIRTH;
+use super::basics::START_UNIX_SECONDS;
 use super::filter::arguments::Arguments;
 
-/// What is shown without a format.
-const USUAL: &str = "%a %b %e %H:%M:%S UTC %Y";
+const DEFAULT_FORMAT: &str = "%a %b %e %H:%M:%S UTC %Y";
 
 /// `date [-u] [-R] [-I[unit]] [-d time] [+format]`
 pub fn date(context: &mut Context<'_, '_>) -> i32 {
     let micros = i64::try_from(context.kernel.now.as_micros()).unwrap_or(0);
-    let now = Timestamp::from_microsecond(BIRTH * 1_000_000 + micros).unwrap_or_default();
-    // The unit of `-I` stands in the same word.
-    let iso = context.argv[1..].iter().find_map(|word| word.strip_prefix("-I").or(word.strip_prefix("--iso-8601")));
-    let words: Vec<String> = context.argv[1..].iter().filter(|word| !word.starts_with("-I")).cloned().collect();
-    let arguments = Arguments::read(&words, "d");
+    let now = Timestamp::from_microsecond(START_UNIX_SECONDS * 1_000_000 + micros).unwrap_or_default();
+    // The unit of `-I` is part of the same argument.
+    let iso = context.argv[1..].iter().find_map(|arg| arg.strip_prefix("-I").or(arg.strip_prefix("--iso-8601")));
+    let words: Vec<String> = context.argv[1..].iter().filter(|arg| !arg.starts_with("-I")).cloned().collect();
+    let arguments = Arguments::parse(&words, "d");
     let time = match arguments.value('d') {
         None => now,
-        Some(text) => match meant(&text, now) {
+        Some(text) => match parse_date(&text, now) {
             Some(time) => time,
             None => {
-                context.complain(&format!("invalid date '{text}'"));
+                context.print_error(&format!("invalid date '{text}'"));
                 return 1;
             }
         },
     };
-    let given = arguments.operands.iter().find_map(|word| word.strip_prefix('+'));
-    let format = match (given, iso) {
+    let given_format = arguments.operands.iter().find_map(|arg| arg.strip_prefix('+'));
+    let format = match (given_format, iso) {
         (Some(format), _) => format.to_owned(),
         (None, Some(unit)) => match unit.trim_start_matches('=').chars().next() {
             Some('h') => "%Y-%m-%dT%H%:z",
@@ -41,21 +40,21 @@ pub fn date(context: &mut Context<'_, '_>) -> i32 {
         }
         .to_owned(),
         (None, None) if arguments.letters.contains('R') => "%a, %d %b %Y %H:%M:%S %z".to_owned(),
-        (None, None) => USUAL.to_owned(),
+        (None, None) => DEFAULT_FORMAT.to_owned(),
     };
-    match shown(&format, time) {
+    match format_time(&format, time) {
         Some(text) => {
-            context.line(&text);
+            context.print_line(&text);
             0
         }
         None => {
-            context.complain(&format!("invalid date format '{format}'"));
+            context.print_error(&format!("invalid date format '{format}'"));
             1
         }
     }
 }
 
-fn shown(format: &str, time: Timestamp) -> Option<String> {
+fn format_time(format: &str, time: Timestamp) -> Option<String> {
     let nanos = format!("{:09}", time.subsec_nanosecond());
     let format =
         format.replace("%3N", &nanos[..3]).replace("%6N", &nanos[..6]).replace("%9N", &nanos).replace("%N", &nanos);
@@ -63,27 +62,27 @@ fn shown(format: &str, time: Timestamp) -> Option<String> {
 }
 
 /// `@1767225600`, `2026-01-01 12:00`, `yesterday`, `2 hours ago`, `+3 days`.
-fn meant(text: &str, now: Timestamp) -> Option<Timestamp> {
+fn parse_date(text: &str, now: Timestamp) -> Option<Timestamp> {
     let text = text.trim();
     if let Some(seconds) = text.strip_prefix('@') {
         return Timestamp::from_second(seconds.parse().ok()?).ok();
     }
     if text.starts_with(|c: char| c.is_ascii_digit()) && text.contains(['-', ':']) {
-        return moment(text, now);
+        return parse_absolute(text, now);
     }
     let words: Vec<&str> = text.split_whitespace().collect();
     let seconds = match words.as_slice() {
         [] | ["now" | "today"] => 0,
         ["yesterday"] => -86_400,
         ["tomorrow"] => 86_400,
-        [count, unit] => count.parse::<i64>().ok()?.checked_mul(seconds_of(unit)?)?,
-        [count, unit, "ago"] => count.parse::<i64>().ok()?.checked_mul(-seconds_of(unit)?)?,
+        [count, unit] => count.parse::<i64>().ok()?.checked_mul(seconds_per_unit(unit)?)?,
+        [count, unit, "ago"] => count.parse::<i64>().ok()?.checked_mul(-seconds_per_unit(unit)?)?,
         _ => return None,
     };
     Timestamp::from_second(now.as_second().checked_add(seconds)?).ok()
 }
 
-fn seconds_of(unit: &str) -> Option<i64> {
+fn seconds_per_unit(unit: &str) -> Option<i64> {
     Some(match unit.trim_end_matches('s') {
         "sec" | "second" => 1,
         "min" | "minute" => 60,
@@ -94,8 +93,8 @@ fn seconds_of(unit: &str) -> Option<i64> {
     })
 }
 
-/// A day, a time of today, or both.
-fn moment(text: &str, now: Timestamp) -> Option<Timestamp> {
+/// Parses a date, a time of day (today), or both.
+fn parse_absolute(text: &str, now: Timestamp) -> Option<Timestamp> {
     if let Ok(time) = text.parse::<Timestamp>() {
         return Some(time);
     }

@@ -2,15 +2,15 @@
 
 use super::Context;
 use crate::image::Dialect;
-use crate::shell::escape::unescape_of;
+use crate::shell::escape::unescape_with;
 
-/// `echo`: dash always reads backslashes and knows only `-n`; the others read them after `-e`.
+/// `echo`: dash always interprets escapes and supports only `-n`; the others interpret them with `-e`.
 pub fn echo(context: &mut Context<'_, '_>) -> i32 {
-    let mut words = &context.argv[1..];
+    let mut args = &context.argv[1..];
     let is_dash = context.shell == Some(Dialect::Dash);
     let (mut newline, mut escapes) = (true, is_dash);
-    while let Some(word) = words.first() {
-        let letters = word.strip_prefix('-').unwrap_or_default();
+    while let Some(arg) = args.first() {
+        let letters = arg.strip_prefix('-').unwrap_or_default();
         let known = if is_dash { "n" } else { "neE" };
         if letters.is_empty() || !letters.chars().all(|letter| known.contains(letter)) {
             break;
@@ -21,17 +21,17 @@ pub fn echo(context: &mut Context<'_, '_>) -> i32 {
                 letter => escapes = letter == 'e',
             }
         }
-        words = &words[1..];
+        args = &args[1..];
         if is_dash {
-            // A second `-n` is a text.
+            // A second `-n` is an operand.
             break;
         }
     }
-    let text = words.join(" ");
-    let (text, is_cut) = if escapes { unescape_of(&text, true, !is_dash) } else { (text, false) };
-    context.say(&text);
+    let text = args.join(" ");
+    let (text, is_cut) = if escapes { unescape_with(&text, true, !is_dash) } else { (text, false) };
+    context.print(&text);
     if newline && !is_cut {
-        context.say("\n");
+        context.print("\n");
     }
     0
 }

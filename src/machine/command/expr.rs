@@ -1,111 +1,112 @@
-//! `expr`: sums, comparisons and pieces of text from its arguments.
+//! `expr`: evaluates arithmetic, comparison and string expressions.
 //!
-//! Source of grammar and texts: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index`, `length` are its own and busybox's).
+//! Source of grammar and messages: POSIX, GNU coreutils 9.1 (`match`, `substr`, `index` and `length` are GNU and busybox
+//! extensions).
 
 use regex::Regex;
 
 use super::Context;
-use super::posix::{Syntax, translated};
+use super::posix_regex::{Syntax, translate_regex};
 use crate::image::executable::Flavour;
 
-/// So deep may parentheses stand in each other.
+/// The maximum nesting depth of parentheses.
 const DEPTH_MAX: usize = 100;
 
 /// `expr argument…`
 pub fn expr(context: &mut Context<'_, '_>) -> i32 {
-    let words = &context.argv[1..];
-    let words = if words.first().is_some_and(|word| word == "--") { &words[1..] } else { words };
+    let args = &context.argv[1..];
+    let args = if args.first().is_some_and(|word| word == "--") { &args[1..] } else { args };
     let is_gnu = context.flavour == Flavour::Gnu;
-    if words.is_empty() {
+    if args.is_empty() {
         let gnu = "missing operand\nTry 'expr --help' for more information.";
-        context.complain(if is_gnu { gnu } else { "too few arguments" });
+        context.print_error(if is_gnu { gnu } else { "too few arguments" });
         return 2;
     }
-    match (Reader { words, at: 0, depth: 0 }).whole() {
+    match (Parser { args, at: 0, depth: 0 }).evaluate() {
         Ok(value) => {
-            context.line(&value);
-            i32::from(is_nothing(&value))
+            context.print_line(&value);
+            i32::from(is_false(&value))
         }
-        Err(Fault::Syntax(what)) => {
-            context.complain(&if is_gnu { format!("syntax error: {what}") } else { "syntax error".to_owned() });
+        Err(ExprError::Syntax(what)) => {
+            context.print_error(&if is_gnu { format!("syntax error: {what}") } else { "syntax error".to_owned() });
             2
         }
-        Err(Fault::Value(what)) => {
-            context.complain(what);
+        Err(ExprError::Value(what)) => {
+            context.print_error(what);
             2
         }
     }
 }
 
-enum Fault {
-    /// How GNU's tool goes on behind `syntax error`.
+enum ExprError {
+    /// The detail that GNU prints after `syntax error`.
     Syntax(String),
     Value(&'static str),
 }
 
-type Read = Result<String, Fault>;
+type EvalResult = Result<String, ExprError>;
 
-/// Whether a value counts as false: no text, or a zero.
-fn is_nothing(value: &str) -> bool {
+/// The empty string and zero are false.
+fn is_false(value: &str) -> bool {
     let digits = value.strip_prefix('-').unwrap_or(value);
     value.is_empty() || (!digits.is_empty() && digits.bytes().all(|byte| byte == b'0'))
 }
 
-fn number(value: &str) -> Result<i128, Fault> {
+fn parse_integer(value: &str) -> Result<i128, ExprError> {
     let digits = value.strip_prefix('-').unwrap_or(value);
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     let number = if is_number { value.parse().ok() } else { None };
-    number.ok_or(Fault::Value("non-integer argument"))
+    number.ok_or(ExprError::Value("non-integer argument"))
 }
 
-struct Reader<'w> {
-    words: &'w [String],
+struct Parser<'w> {
+    args: &'w [String],
     at: usize,
     depth: usize,
 }
 
-impl<'w> Reader<'w> {
-    fn whole(mut self) -> Read {
-        let value = self.either()?;
-        match self.words.get(self.at) {
-            Some(word) if word == ")" => Err(Fault::Syntax("unexpected ')'".to_owned())),
-            Some(word) => Err(Fault::Syntax(format!("unexpected argument '{word}'"))),
+impl<'w> Parser<'w> {
+    fn evaluate(mut self) -> EvalResult {
+        let value = self.or_expression()?;
+        match self.args.get(self.at) {
+            Some(word) if word == ")" => Err(ExprError::Syntax("unexpected ')'".to_owned())),
+            Some(word) => Err(ExprError::Syntax(format!("unexpected argument '{word}'"))),
             None => Ok(value),
         }
     }
 
-    /// Takes the next word if it is one of these.
-    fn take(&mut self, signs: &[&str]) -> Option<&'w str> {
-        let word = self.words.get(self.at).map(String::as_str).filter(|word| signs.contains(word))?;
+    /// Consumes the next argument if it is one of `operators`.
+    fn take(&mut self, operators: &[&str]) -> Option<&'w str> {
+        let word = self.args.get(self.at).map(String::as_str).filter(|word| operators.contains(word))?;
         self.at += 1;
         Some(word)
     }
 
-    fn next(&mut self) -> Result<&'w str, Fault> {
-        let Some(word) = self.words.get(self.at) else {
-            let last = self.words.last().map_or("", String::as_str);
-            return Err(Fault::Syntax(format!("missing argument after '{last}'")));
+    fn next(&mut self) -> Result<&'w str, ExprError> {
+        let Some(word) = self.args.get(self.at) else {
+            let last = self.args.last().map_or("", String::as_str);
+            return Err(ExprError::Syntax(format!("missing argument after '{last}'")));
         };
         self.at += 1;
         Ok(word)
     }
 
-    fn either(&mut self) -> Read {
-        let mut left = self.both()?;
+    fn or_expression(&mut self) -> EvalResult {
+        let mut left = self.and_expression()?;
         while self.take(&["|"]).is_some() {
-            let right = self.both()?;
-            if is_nothing(&left) {
-                left = if is_nothing(&right) { "0".to_owned() } else { right };
+            let right = self.and_expression()?;
+            if is_false(&left) {
+                left = if is_false(&right) { "0".to_owned() } else { right };
             }
         }
         Ok(left)
     }
 
-    fn both(&mut self) -> Read {
+    fn and_expression(&mut self) -> EvalResult {
         let mut left = self.comparison()?;
         while self.take(&["&"]).is_some() {
             let right = self.comparison()?;
-            if is_nothing(&left) || is_nothing(&right) {
+            if is_false(&left) || is_false(&right) {
                 left = "0".to_owned();
             }
         }
@@ -113,15 +114,15 @@ impl<'w> Reader<'w> {
     }
 
     /// Numbers are compared as numbers, everything else as text.
-    fn comparison(&mut self) -> Read {
+    fn comparison(&mut self) -> EvalResult {
         let mut left = self.sum()?;
-        while let Some(sign) = self.take(&["=", "==", "!=", "<", "<=", ">", ">="]) {
+        while let Some(operator) = self.take(&["=", "==", "!=", "<", "<=", ">", ">="]) {
             let right = self.sum()?;
-            let order = match (number(&left), number(&right)) {
+            let order = match (parse_integer(&left), parse_integer(&right)) {
                 (Ok(left), Ok(right)) => left.cmp(&right),
                 _ => left.cmp(&right),
             };
-            let holds = match sign {
+            let holds = match operator {
                 "!=" => order.is_ne(),
                 "<" => order.is_lt(),
                 "<=" => order.is_le(),
@@ -134,24 +135,24 @@ impl<'w> Reader<'w> {
         Ok(left)
     }
 
-    fn sum(&mut self) -> Read {
+    fn sum(&mut self) -> EvalResult {
         let mut left = self.product()?;
-        while let Some(sign) = self.take(&["+", "-"]) {
-            let (one, other) = (number(&left)?, number(&self.product()?)?);
-            let sum = if sign == "+" { one.checked_add(other) } else { one.checked_sub(other) };
-            left = shown(sum)?;
+        while let Some(operator) = self.take(&["+", "-"]) {
+            let (one, other) = (parse_integer(&left)?, parse_integer(&self.product()?)?);
+            let sum = if operator == "+" { one.checked_add(other) } else { one.checked_sub(other) };
+            left = format_integer(sum)?;
         }
         Ok(left)
     }
 
-    fn product(&mut self) -> Read {
+    fn product(&mut self) -> EvalResult {
         let mut left = self.matching()?;
-        while let Some(sign) = self.take(&["*", "/", "%"]) {
-            let (one, other) = (number(&left)?, number(&self.matching()?)?);
-            if other == 0 && sign != "*" {
-                return Err(Fault::Value("division by zero"));
+        while let Some(operator) = self.take(&["*", "/", "%"]) {
+            let (one, other) = (parse_integer(&left)?, parse_integer(&self.matching()?)?);
+            if other == 0 && operator != "*" {
+                return Err(ExprError::Value("division by zero"));
             }
-            left = shown(match sign {
+            left = format_integer(match operator {
                 "*" => one.checked_mul(other),
                 "/" => one.checked_div(other),
                 _ => one.checked_rem(other),
@@ -160,49 +161,51 @@ impl<'w> Reader<'w> {
         Ok(left)
     }
 
-    fn matching(&mut self) -> Read {
-        let mut left = self.single()?;
+    fn matching(&mut self) -> EvalResult {
+        let mut left = self.primary_expression()?;
         while self.take(&[":"]).is_some() {
-            left = matched(&left, &self.single()?)?;
+            left = match_pattern(&left, &self.primary_expression()?)?;
         }
         Ok(left)
     }
 
-    fn single(&mut self) -> Read {
+    fn primary_expression(&mut self) -> EvalResult {
         let word = self.next()?;
         match word {
             "(" => {
                 self.depth += 1;
                 if self.depth > DEPTH_MAX {
-                    return Err(Fault::Value("podlab reads no more parentheses in each other"));
+                    return Err(ExprError::Value("podlab reads no more parentheses in each other"));
                 }
-                let value = self.either()?;
+                let value = self.or_expression()?;
                 self.depth -= 1;
-                match self.words.get(self.at) {
+                match self.args.get(self.at) {
                     Some(word) if word == ")" => self.at += 1,
-                    Some(word) => return Err(Fault::Syntax(format!("expecting ')' instead of '{word}'"))),
+                    Some(word) => return Err(ExprError::Syntax(format!("expecting ')' instead of '{word}'"))),
                     None => {
-                        let last = self.words.last().map_or("", String::as_str);
-                        return Err(Fault::Syntax(format!("expecting ')' after '{last}'")));
+                        let last = self.args.last().map_or("", String::as_str);
+                        return Err(ExprError::Syntax(format!("expecting ')' after '{last}'")));
                     }
                 }
                 Ok(value)
             }
-            ")" => Err(Fault::Syntax("unexpected ')'".to_owned())),
-            // What follows is itself, even `length`.
+            ")" => Err(ExprError::Syntax("unexpected ')'".to_owned())),
+            // The next argument is a literal, even a keyword such as `length`.
             "+" => self.next().map(str::to_owned),
-            "length" => Ok(self.single()?.chars().count().to_string()),
+            "length" => Ok(self.primary_expression()?.chars().count().to_string()),
             "match" => {
-                let text = self.single()?;
-                matched(&text, &self.single()?)
+                let text = self.primary_expression()?;
+                match_pattern(&text, &self.primary_expression()?)
             }
             "index" => {
-                let (text, signs) = (self.single()?, self.single()?);
-                Ok(text.chars().position(|c| signs.contains(c)).map_or(0, |at| at + 1).to_string())
+                let (text, characters) = (self.primary_expression()?, self.primary_expression()?);
+                Ok(text.chars().position(|c| characters.contains(c)).map_or(0, |at| at + 1).to_string())
             }
             "substr" => {
-                let (text, from, count) = (self.single()?, self.single()?, self.single()?);
-                let place = |text: &str| number(text).ok().and_then(|number| usize::try_from(number).ok()).unwrap_or(0);
+                let (text, from, count) =
+                    (self.primary_expression()?, self.primary_expression()?, self.primary_expression()?);
+                let place =
+                    |text: &str| parse_integer(text).ok().and_then(|number| usize::try_from(number).ok()).unwrap_or(0);
                 let from = place(&from);
                 Ok(if from == 0 { String::new() } else { text.chars().skip(from - 1).take(place(&count)).collect() })
             }
@@ -211,14 +214,14 @@ impl<'w> Reader<'w> {
     }
 }
 
-fn shown(number: Option<i128>) -> Read {
-    number.map(|number| number.to_string()).ok_or(Fault::Value("Numerical result out of range"))
+fn format_integer(number: Option<i128>) -> EvalResult {
+    number.map(|number| number.to_string()).ok_or(ExprError::Value("Numerical result out of range"))
 }
 
-/// What the pattern's first group holds, or else how many characters match, from the beginning of the text on.
-fn matched(text: &str, pattern: &str) -> Read {
-    let pattern = Regex::new(&format!("^(?:{})", translated(pattern, Syntax::Basic)));
-    let pattern = pattern.map_err(|_| Fault::Value("Invalid regular expression"))?;
+/// Matches at the start of the text. Returns the first capture group or, if the pattern has none, the length of the match.
+fn match_pattern(text: &str, pattern: &str) -> EvalResult {
+    let pattern = Regex::new(&format!("^(?:{})", translate_regex(pattern, Syntax::Basic)));
+    let pattern = pattern.map_err(|_| ExprError::Value("Invalid regular expression"))?;
     let has_group = pattern.captures_len() > 1;
     let found = pattern.captures(text);
     Ok(match (found, has_group) {

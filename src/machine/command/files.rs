@@ -2,37 +2,37 @@
 
 use super::Context;
 use super::filter::arguments::Arguments;
-use super::permissions::changed;
-use crate::fs::view::Found;
+use super::permissions::apply_mode;
+use crate::fs::view::NodeRef;
 use crate::fs::{Errno, path};
 use crate::image::executable::Flavour;
 
-/// Does something to every operand; each failure is told, and the status is 1 if there was one.
-fn each(
+/// Applies an action to every operand and reports each failure. The status is 1 if any failed.
+fn for_each_operand(
     context: &mut Context<'_, '_>,
     busybox: &str,
     gnu: &str,
-    act: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
+    action: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
 ) -> i32 {
     let (_, operands) = context.options();
-    each_of(&operands, context, (busybox, gnu), act)
+    for_each_path(&operands, context, (busybox, gnu), action)
 }
 
-/// The same for these operands.
-fn each_of(
+/// Like [`for_each_operand`], with explicit operands.
+fn for_each_path(
     operands: &[&str],
     context: &mut Context<'_, '_>,
     (busybox, gnu): (&str, &str),
-    mut act: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
+    mut action: impl FnMut(&mut Context<'_, '_>, &str) -> Result<(), Errno>,
 ) -> i32 {
     let mut status = 0;
     for operand in operands {
         let file = context.path(operand);
-        // No name is no file; as a path it would be the folder that one is in.
-        let done = if operand.is_empty() { Err(Errno::NotFound) } else { act(context, &file) };
-        if let Err(error) = done {
-            let words = if context.flavour == Flavour::Busybox { busybox } else { gnu };
-            context.complain(&format!("{}: {error}", words.replace("{}", operand)));
+        // An empty operand would otherwise resolve to the working directory.
+        let result = if operand.is_empty() { Err(Errno::NotFound) } else { action(context, &file) };
+        if let Err(error) = result {
+            let template = if context.flavour == Flavour::Busybox { busybox } else { gnu };
+            context.print_error(&format!("{}: {error}", template.replace("{}", operand)));
             status = 1;
         }
     }
@@ -41,25 +41,25 @@ fn each_of(
 
 /// `mkdir [-p] [-m mode] path…`
 pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
-    let arguments = Arguments::read(&context.argv[1..], "m");
+    let arguments = Arguments::parse(&context.argv[1..], "m");
     let makes_parents = arguments.letters.contains('p');
-    let mode = arguments.value('m').map(|text| changed(0o777, &text));
+    let mode = arguments.value('m').map(|text| apply_mode(0o777, &text));
     let operands: Vec<&str> = arguments.operands.iter().map(String::as_str).collect();
-    let words = ("can't create directory '{}'", "cannot create directory '{}'");
-    each_of(&operands, context, words, |context, file| {
+    let templates = ("can't create directory '{}'", "cannot create directory '{}'");
+    for_each_path(&operands, context, templates, |context, file| {
         let mut view = context.view()?;
         if !makes_parents {
             view.make_directory(file, 0o777)?;
-            // What is asked for holds whatever the umask says.
+            // An explicit mode overrides the umask.
             return mode.map_or(Ok(()), |mode| view.set_meta(file, |meta| meta.mode = mode));
         }
         let parts = path::parts("/", file);
         for length in 1..=parts.len() {
-            let folder = format!("/{}", parts[..length].join("/"));
-            match view.find(&folder) {
-                Ok(Found::Directory(_)) => {}
+            let directory = format!("/{}", parts[..length].join("/"));
+            match view.find(&directory) {
+                Ok(NodeRef::Directory(_)) => {}
                 Ok(_) => return Err(Errno::Exists),
-                Err(_) => view.make_directory(&folder, 0o777)?,
+                Err(_) => view.make_directory(&directory, 0o777)?,
             }
         }
         Ok(())
@@ -68,11 +68,11 @@ pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
 
 /// `rmdir path…`
 pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
-    each(context, "'{}'", "failed to remove '{}'", |context, file| {
+    for_each_operand(context, "'{}'", "failed to remove '{}'", |context, file| {
         let mut view = context.view()?;
         match view.find(file)? {
-            Found::Directory(_) if !view.list(file)?.is_empty() => Err(Errno::NotEmpty),
-            Found::Directory(_) => view.remove(file).map(|_| ()),
+            NodeRef::Directory(_) if !view.list(file)?.is_empty() => Err(Errno::NotEmpty),
+            NodeRef::Directory(_) => view.remove(file).map(|_| ()),
             _ => Err(Errno::NotDirectory),
         }
     })
@@ -81,13 +81,13 @@ pub fn rmdir(context: &mut Context<'_, '_>) -> i32 {
 /// `rm [-r] [-f] path…`
 pub fn rm(context: &mut Context<'_, '_>) -> i32 {
     let (letters, mut operands) = context.options();
-    let (is_deep, is_forced) = (letters.contains(['r', 'R']), letters.contains('f'));
+    let (is_recursive, is_forced) = (letters.contains(['r', 'R']), letters.contains('f'));
     operands.retain(|operand| !is_forced || !operand.is_empty());
-    each_of(&operands, context, ("can't remove '{}'", "cannot remove '{}'"), |context, file| {
+    for_each_path(&operands, context, ("can't remove '{}'", "cannot remove '{}'"), |context, file| {
         let mut view = context.view()?;
         let place = view.resolve_link(file)?;
-        match view.at(&place) {
-            Some(Found::Directory(_)) if !is_deep => Err(Errno::IsDirectory),
+        match view.node_at(&place) {
+            Some(NodeRef::Directory(_)) if !is_recursive => Err(Errno::IsDirectory),
             Some(_) => view.remove(file).map(|_| ()),
             None if is_forced => Ok(()),
             None => Err(Errno::NotFound),
@@ -97,14 +97,14 @@ pub fn rm(context: &mut Context<'_, '_>) -> i32 {
 
 /// `touch path…`
 pub fn touch(context: &mut Context<'_, '_>) -> i32 {
-    each(context, "{}", "cannot touch '{}'", |context, file| context.view()?.touch(file))
+    for_each_operand(context, "{}", "cannot touch '{}'", |context, file| context.view()?.touch(file))
 }
 
 /// Where `cp`, `mv` and `ln` put a file: into a folder under its own name, or at the path itself.
 pub(super) fn destination(context: &mut Context<'_, '_>, source: &str, target: &str) -> String {
     let file = context.path(target);
-    let is_folder = context.view().is_ok_and(|view| matches!(view.find(&file), Ok(Found::Directory(_))));
-    if is_folder { path::absolute(&file, path::base_name(source)) } else { file }
+    let is_directory = context.view().is_ok_and(|view| matches!(view.find(&file), Ok(NodeRef::Directory(_))));
+    if is_directory { path::absolute(&file, path::base_name(source)) } else { file }
 }
 
 /// `ln -s target name`; hard links are not modelled.
@@ -112,12 +112,12 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let [target, name] = operands.as_slice() else { return 1 };
     if !letters.contains('s') {
-        context.complain("podlab models symbolic links only (ln -s)");
+        context.print_error("podlab models symbolic links only (ln -s)");
         return 1;
     }
     let file = destination(context, target, name);
     let result = context.view().and_then(|mut view| {
-        if letters.contains('f') && view.resolve_link(&file).is_ok_and(|place| view.at(&place).is_some()) {
+        if letters.contains('f') && view.resolve_link(&file).is_ok_and(|place| view.node_at(&place).is_some()) {
             view.remove(&file)?;
         }
         view.make_link(&file, target)
@@ -125,7 +125,7 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
     match result {
         Ok(()) => 0,
         Err(error) => {
-            context.complain(&match context.flavour {
+            context.print_error(&match context.flavour {
                 Flavour::Gnu => format!("failed to create symbolic link '{name}': {error}"),
                 Flavour::Busybox => format!("{name}: {error}"),
             });
@@ -137,18 +137,18 @@ pub fn ln(context: &mut Context<'_, '_>) -> i32 {
 /// `mktemp [-d]`
 pub fn mktemp(context: &mut Context<'_, '_>) -> i32 {
     let (letters, _) = context.options();
-    let number = context.kernel.shared.number();
+    let number = context.kernel.shared.allocate_id();
     let file = format!("/tmp/tmp.{:06}", number % 1_000_000);
     let result = context
         .view()
         .and_then(|mut view| if letters.contains('d') { view.make_directory(&file, 0o700) } else { view.touch(&file) });
     match result {
         Ok(()) => {
-            context.line(&file);
+            context.print_line(&file);
             0
         }
         Err(error) => {
-            context.complain(&format!("{file}: {error}"));
+            context.print_error(&format!("{file}: {error}"));
             1
         }
     }

@@ -1,9 +1,9 @@
-//! Numbers and texts in columns, as `printf` of C sets them: flags, width, precision.
+//! C `printf` formatting of numbers and strings: flags, width, precision.
 
-/// Nobody needs a wider column.
+/// The upper limit for width and precision.
 pub(super) const WIDTH_MAX: usize = 4_096;
 
-/// `%-5.2f` taken apart.
+/// A parsed conversion specification such as `%-5.2f`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Spec {
     /// `-`, `+`, a space, `0`, `#`.
@@ -13,14 +13,13 @@ pub(super) struct Spec {
 }
 
 impl Spec {
-    /// The same for what has had its decimal places.
+    /// For padding a number to which the precision has already been applied.
     pub(super) fn without_precision(&self) -> Self {
         Self { precision: None, flags: self.flags.clone(), width: self.width }
     }
 }
 
-/// The sign that stands before a number.
-pub(super) fn sign_of(is_negative: bool, spec: &Spec) -> &'static str {
+pub(super) fn sign_prefix(is_negative: bool, spec: &Spec) -> &'static str {
     match spec {
         _ if is_negative => "-",
         Spec { flags, .. } if flags.contains('+') => "+",
@@ -29,8 +28,8 @@ pub(super) fn sign_of(is_negative: bool, spec: &Spec) -> &'static str {
     }
 }
 
-/// Digits behind their sign, filled up with zeros where that is asked for.
-pub(super) fn signed(sign: &str, digits: &str, spec: &Spec) -> String {
+/// Joins sign and digits, with leading zeros if the specification asks for them.
+pub(super) fn zero_pad(sign: &str, digits: &str, spec: &Spec) -> String {
     let zeros = match spec.precision {
         Some(precision) => precision,
         None if spec.flags.contains('0') && !spec.flags.contains('-') => spec.width.saturating_sub(sign.len()),
@@ -39,21 +38,20 @@ pub(super) fn signed(sign: &str, digits: &str, spec: &Spec) -> String {
     format!("{sign}{digits:0>zeros$}")
 }
 
-/// A text in its column.
-pub(super) fn padded(text: &str, spec: &Spec) -> String {
+pub(super) fn pad_to_width(text: &str, spec: &Spec) -> String {
     let width = spec.width;
     if spec.flags.contains('-') { format!("{text:<width$}") } else { format!("{text:>width$}") }
 }
 
-/// A number as C writes it.
-pub(super) fn decimal(number: f64, letter: char, precision: Option<usize>) -> String {
+/// Implements `%f`, `%e` and `%g`.
+pub(super) fn format_float(number: f64, letter: char, precision: Option<usize>) -> String {
     let places = precision.unwrap_or(6).min(WIDTH_MAX);
     match letter {
         'f' | 'F' => format!("{number:.places$}"),
-        'e' | 'E' => exponential(number, places),
+        'e' | 'E' => format_exponential(number, places),
         _ => {
             let places = places.max(1);
-            let scientific = exponential(number, places - 1);
+            let scientific = format_exponential(number, places - 1);
             let exponent: i32 = scientific.split_once('e').and_then(|(_, exponent)| exponent.parse().ok()).unwrap_or(0);
             let text = if exponent < -4 || exponent >= i32::try_from(places).unwrap_or(i32::MAX) {
                 scientific
@@ -70,7 +68,7 @@ pub(super) fn decimal(number: f64, letter: char, precision: Option<usize>) -> St
     }
 }
 
-fn exponential(number: f64, places: usize) -> String {
+fn format_exponential(number: f64, places: usize) -> String {
     let text = format!("{number:.places$e}");
     let Some((digits, exponent)) = text.split_once('e') else { return text };
     let (sign, exponent) = exponent.strip_prefix('-').map_or(("+", exponent), |exponent| ("-", exponent));

@@ -1,13 +1,13 @@
 //! `kill`.
 
 use super::Context;
-use crate::cri::Sender;
+use crate::cri::SignalSender;
 use crate::image::Dialect;
 use crate::image::executable::Flavour;
 use crate::kernel::process::HostPid;
 use crate::signal::Signal;
 
-/// Whose `kill` it is: that of the shell, or a program.
+/// The `kill` to imitate: the shell's builtin, or the one that matches the image's executable.
 fn dialect(context: &Context<'_, '_>) -> Dialect {
     match (context.shell, context.flavour) {
         (Some(dialect), _) => dialect,
@@ -21,14 +21,14 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
     let mut signal = Some(Some(Signal::Term));
     let mut operands: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
     match operands.first().copied() {
-        Some("-l") => return list(context, &operands[1..]),
+        Some("-l") => return list_signals(context, &operands[1..]),
         Some("-s" | "-n") if operands.len() > 1 => {
-            signal = parse(context, operands[1]);
+            signal = parse_signal(context, operands[1]);
             operands.drain(..2);
         }
         Some("--") => drop(operands.remove(0)),
         Some(word) if word.starts_with('-') && operands.len() > 1 => {
-            signal = parse(context, &word[1..]);
+            signal = parse_signal(context, &word[1..]);
             operands.remove(0);
         }
         _ => {}
@@ -36,7 +36,7 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
     let kind = dialect(context);
     let Some(signal) = signal else { return if kind == Dialect::Dash { 2 } else { 1 } };
     if operands.is_empty() {
-        context.complain(match kind {
+        context.print_error(match kind {
             Dialect::Dash => "Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or\nkill -l [exitstatus]",
             Dialect::Bash => "usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]",
             Dialect::Ash => "you need to specify whom to kill",
@@ -48,7 +48,7 @@ pub fn kill(context: &mut Context<'_, '_>) -> i32 {
 }
 
 /// `kill -l [status…]`
-fn list(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
+fn list_signals(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
     let kind = dialect(context);
     if operands.is_empty() {
         let row = |signal: &Signal| match kind {
@@ -57,11 +57,11 @@ fn list(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
             Dialect::Ash => format!("{:>2}) {}\n", signal.number(), signal.short_name()),
         };
         let text: String = Signal::ALL.iter().map(row).collect();
-        context.say(&text);
+        context.print(&text);
         return 0;
     }
     for operand in operands {
-        // An exit status above 128 means the signal as well.
+        // An exit status above 128 also identifies a signal.
         let number = operand.parse::<i32>().ok();
         let found = match number {
             Some(number) => Signal::from_number(number & 127).map(|signal| signal.short_name().to_owned()),
@@ -69,9 +69,9 @@ fn list(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
             None => operand.parse::<Signal>().ok().map(|signal| signal.number().to_string()),
         };
         match found {
-            Some(text) => context.line(&text),
+            Some(text) => context.print_line(&text),
             None => {
-                context.complain(&format!("Illegal number: {operand}"));
+                context.print_error(&format!("Illegal number: {operand}"));
                 return 2;
             }
         }
@@ -79,8 +79,8 @@ fn list(context: &mut Context<'_, '_>, operands: &[&str]) -> i32 {
     0
 }
 
-/// `0` only asks whether the process is there.
-fn parse(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Signal>> {
+/// `Some(None)` is signal `0`, which only checks that the process exists.
+fn parse_signal(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Signal>> {
     if word == "0" {
         return Some(None);
     }
@@ -91,18 +91,18 @@ fn parse(context: &mut Context<'_, '_>, word: &str) -> Option<Option<Signal>> {
             Dialect::Bash => format!("{word}: invalid signal specification"),
             Dialect::Ash => format!("bad signal name '{word}'"),
         };
-        context.complain(&text);
+        context.print_error(&text);
     }
     parsed.map(Some)
 }
 
-/// Sends it to one operand.
+/// Sends the signal to the processes that one operand names.
 ///
 /// # Errors
-/// The exit code, when nobody could be told.
+/// The exit code, if the operand is invalid or names no process.
 fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) -> Result<(), i32> {
-    let Some(own) = context.kernel.sandbox.processes.get(&context.host) else { return Err(1) };
-    let (namespace, own_pid, own_host, cause) = (own.namespace, own.pid, own.host, own.cause);
+    let Some(caller) = context.kernel.sandbox.processes.get(&context.host) else { return Err(1) };
+    let (namespace, own_pid, own_host, cause) = (caller.namespace, caller.pid, caller.host, caller.cause);
     let kind = dialect(context);
     let Ok(number) = operand.parse::<i64>() else {
         let (text, code) = match kind {
@@ -110,35 +110,35 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
             Dialect::Bash => (format!("{operand}: arguments must be process or job IDs"), 1),
             Dialect::Ash => (format!("invalid number '{operand}'"), 1),
         };
-        context.complain(&text);
+        context.print_error(&text);
         return Err(code);
     };
     let pid = u32::try_from(number.unsigned_abs()).unwrap_or(u32::MAX);
     let target = context.kernel.sandbox.find(namespace, pid).filter(|process| process.is_alive()).map(|p| p.host);
-    let others = context.kernel.shared.neighbours.iter().flat_map(|other| other.processes.values());
+    let others = context.kernel.shared.other_sandboxes.iter().flat_map(|other| other.processes.values());
     let target = target.or_else(|| others.into_iter().find(|it| it.host.0 == pid && it.is_alive()).map(|it| it.host));
     let targets: Vec<HostPid> = match (target, number) {
         // `kill 0`: the whole group.
-        (_, 0) => context.kernel.group(own_host),
+        (_, 0) => context.kernel.process_group(own_host),
         (Some(target), 1..) => vec![target],
-        // Only who began a group gives it his number.
+        // Only the PID of a group leader is a process group ID.
         (Some(target), _) if context.kernel.sandbox.processes.get(&target).is_some_and(|it| it.group == target) => {
-            context.kernel.group(target)
+            context.kernel.process_group(target)
         }
-        (_, -1) => context.kernel.everybody_but(own_host),
+        (_, -1) => context.kernel.broadcast_targets(own_host),
         (_, _) => {
             let text = match kind {
                 Dialect::Bash => format!("({number}) - No such process"),
                 Dialect::Dash => "No such process\n".to_owned(),
                 Dialect::Ash => format!("can't kill pid {number}: No such process"),
             };
-            context.complain(&text);
+            context.print_error(&text);
             return Err(1);
         }
     };
     if let Some(signal) = signal {
         for target in targets {
-            context.kernel.signal_any(target, signal, Sender::Process(own_pid), cause);
+            context.kernel.signal_any(target, signal, SignalSender::Process(own_pid), cause);
         }
     }
     Ok(())

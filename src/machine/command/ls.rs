@@ -1,44 +1,44 @@
 //! `ls`.
 //!
-//! **Not modelled.** Columns and colours for a terminal: names stand one below the other, as in a pipe.
+//! **Not modelled.** Columns and colours on a terminal: names are printed one per line, as to a pipe.
 
 use std::cmp::Reverse;
 
-use super::basics::BIRTH;
-use super::describe::{self, Names};
-use super::memory::scaled;
-use super::{Context, Refusal};
-use crate::fs::view::Found;
+use super::basics::START_UNIX_SECONDS;
+use super::memory::human_size;
+use super::system_info::{self, NamesById};
+use super::{CommandError, Context};
+use crate::fs::view::NodeRef;
 use crate::fs::{Errno, Meta, View, path};
 use crate::image::executable::Flavour;
 
-/// What a folder takes, and the unit in which files take room.
-const BLOCK: u64 = 4_096;
+/// The allocation unit of files, and the size of a directory.
+const BLOCK_SIZE: u64 = 4_096;
 
 /// A file as `ls`, `stat` and `du` show it.
-pub(super) struct Row {
+pub(super) struct FileInfo {
     pub(super) name: String,
     /// `-`, `d`, `l`
     pub(super) kind: char,
     pub(super) meta: Meta,
     pub(super) size: u64,
-    /// Where a link leads, with the arrow before it.
+    /// ` -> target` for a symbolic link, otherwise empty.
     pub(super) target: String,
 }
 
-impl Row {
-    /// The bytes that it takes on a disk.
-    pub(super) fn room(&self) -> u64 {
-        if self.kind == 'l' { 0 } else { self.size.div_ceil(BLOCK) * BLOCK }
+impl FileInfo {
+    /// In bytes.
+    pub(super) fn disk_usage(&self) -> u64 {
+        if self.kind == 'l' { 0 } else { self.size.div_ceil(BLOCK_SIZE) * BLOCK_SIZE }
     }
 }
 
-/// How files are listed.
+/// The options of a listing.
 struct Listing {
     letters: String,
     flavour: Flavour,
-    users: Names,
-    groups: Names,
+    users: NamesById,
+    groups: NamesById,
 }
 
 /// `ls [-aAdhlLnrRStU1] path…`
@@ -47,61 +47,61 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
     let container = context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
     let (users, groups) = match container.filter(|_| letters.contains('l') && !letters.contains('n')) {
         Some(container) => {
-            (describe::user_names(container, context.kernel), describe::group_names(container, context.kernel))
+            (system_info::user_names(container, context.kernel), system_info::group_names(container, context.kernel))
         }
         None => Default::default(),
     };
     let listing = Listing { letters, flavour: context.flavour, users, groups };
     let operands = if operands.is_empty() { vec!["."] } else { operands };
     let is_one_of_many = operands.len() > 1;
-    let (mut files, mut folders, mut status) = (Vec::new(), Vec::new(), 0);
+    let (mut files, mut directories, mut status) = (Vec::new(), Vec::new(), 0);
     for operand in operands {
         let full = context.path(operand);
         match context
             .view()
-            .and_then(|view| Ok((listing.row(&view, &full, operand)?, view.find(&full).is_ok_and(is_folder))))
+            .and_then(|view| Ok((listing.file_info(&view, &full, operand)?, view.find(&full).is_ok_and(is_directory))))
         {
-            // A long list shows a link, a short one what it leads to.
+            // The long format shows a link itself; the short format follows it.
             Ok((row, true)) if !listing.has('d') && (row.kind == 'd' || !listing.has('l')) => {
-                folders.push((full, operand.to_owned()));
+                directories.push((full, operand.to_owned()));
             }
             Ok((row, _)) => files.push(row),
             Err(error) => {
-                let (code, text) = listing.refusal(operand, error);
+                let (code, text) = listing.access_error(operand, error);
                 status = code;
-                context.complain(&text);
+                context.print_error(&text);
             }
         }
     }
     let has_title = is_one_of_many || listing.has('R');
     let mut is_first = files.is_empty();
     listing.sort(&mut files);
-    context.say(&listing.text(&files));
-    folders.sort_by(|one, other| other.1.cmp(&one.1));
-    while let Some((full, name)) = folders.pop() {
+    context.print(&listing.format_rows(&files));
+    directories.sort_by(|one, other| other.1.cmp(&one.1));
+    while let Some((full, name)) = directories.pop() {
         let title = if has_title { format!("{}{name}:\n", if is_first { "" } else { "\n" }) } else { String::new() };
         is_first = false;
-        match context.view().and_then(|view| listing.rows(&view, &full)) {
+        match context.view().and_then(|view| listing.read_directory(&view, &full)) {
             Ok(rows) => {
                 if listing.has('R') {
                     let inner = rows.iter().rev().filter(|row| row.kind == 'd' && row.name != "." && row.name != "..");
                     let below = |of: &str, inner: &str| format!("{}/{inner}", of.trim_end_matches('/'));
-                    folders.extend(inner.map(|row| (below(&full, &row.name), below(&name, &row.name))));
+                    directories.extend(inner.map(|row| (below(&full, &row.name), below(&name, &row.name))));
                 }
-                context.say(&(title + &listing.total(&rows) + &listing.text(&rows)));
+                context.print(&(title + &listing.total_line(&rows) + &listing.format_rows(&rows)));
             }
             Err(error) => {
-                let (code, text) = listing.refusal(&name, error);
+                let (code, text) = listing.access_error(&name, error);
                 status = code;
-                context.complain(&text);
+                context.print_error(&text);
             }
         }
     }
     status
 }
 
-fn is_folder(found: Found<'_>) -> bool {
-    matches!(found, Found::Directory(_))
+fn is_directory(found: NodeRef<'_>) -> bool {
+    matches!(found, NodeRef::Directory(_))
 }
 
 impl Listing {
@@ -109,7 +109,7 @@ impl Listing {
         self.letters.contains(letter)
     }
 
-    fn refusal(&self, name: &str, error: Errno) -> Refusal {
+    fn access_error(&self, name: &str, error: Errno) -> CommandError {
         match (self.flavour, error) {
             (Flavour::Busybox, Errno::Denied) => (1, format!("can't open '{name}': {error}")),
             (Flavour::Busybox, _) => (1, format!("{name}: {error}")),
@@ -118,26 +118,26 @@ impl Listing {
         }
     }
 
-    /// A file; with `-L` what a link leads to.
-    fn row(&self, view: &View<'_>, file: &str, name: &str) -> Result<Row, Errno> {
-        if self.has('L') { view.find(file).map(|found| shown(found, name)) } else { row(view, file, name) }
+    /// Follows symbolic links only with `-L`.
+    fn file_info(&self, view: &View<'_>, file: &str, name: &str) -> Result<FileInfo, Errno> {
+        if self.has('L') { view.find(file).map(|found| to_file_info(found, name)) } else { lstat(view, file, name) }
     }
 
-    /// What is in a folder, in order.
-    fn rows(&self, view: &View<'_>, folder: &str) -> Result<Vec<Row>, Errno> {
-        let names = view.list(folder)?;
-        let own = [".", ".."].into_iter().filter(|_| self.has('a'));
-        let shown =
+    /// The sorted entries of a directory.
+    fn read_directory(&self, view: &View<'_>, directory: &str) -> Result<Vec<FileInfo>, Errno> {
+        let names = view.list(directory)?;
+        let dot_entries = [".", ".."].into_iter().filter(|_| self.has('a'));
+        let visible =
             names.iter().map(|name| &**name).filter(|name| self.has('a') || self.has('A') || !name.starts_with('.'));
-        let mut rows: Vec<Row> = own
-            .chain(shown)
-            .map(|name| self.row(view, &path::absolute(folder, name), name))
+        let mut rows: Vec<FileInfo> = dot_entries
+            .chain(visible)
+            .map(|name| self.file_info(view, &path::absolute(directory, name), name))
             .collect::<Result<_, _>>()?;
         self.sort(&mut rows);
         Ok(rows)
     }
 
-    fn sort(&self, rows: &mut [Row]) {
+    fn sort(&self, rows: &mut [FileInfo]) {
         match () {
             () if self.has('U') => {}
             () if self.has('t') => {
@@ -155,26 +155,29 @@ impl Listing {
         }
     }
 
-    /// The first line of a long list: what its files take.
-    fn total(&self, rows: &[Row]) -> String {
-        let room: u64 = rows.iter().map(Row::room).sum();
+    /// The `total` line that starts the long format.
+    fn total_line(&self, rows: &[FileInfo]) -> String {
+        let disk_usage: u64 = rows.iter().map(FileInfo::disk_usage).sum();
         match (self.has('l') || self.has('n'), self.has('h')) {
             (false, _) => String::new(),
-            (true, true) => format!("total {}\n", scaled(room, self.flavour == Flavour::Gnu)),
-            (true, false) => format!("total {}\n", room / 1_024),
+            (true, true) => format!("total {}\n", human_size(disk_usage, self.flavour == Flavour::Gnu)),
+            (true, false) => format!("total {}\n", disk_usage / 1_024),
         }
     }
 
-    fn text(&self, rows: &[Row]) -> String {
+    fn format_rows(&self, rows: &[FileInfo]) -> String {
         if !self.has('l') && !self.has('n') {
             return rows.iter().map(|row| format!("{}\n", row.name)).collect();
         }
-        let name = |names: &Names, number: u32| names.get(&number).cloned().unwrap_or_else(|| number.to_string());
+        let name = |names: &NamesById, number: u32| names.get(&number).cloned().unwrap_or_else(|| number.to_string());
         let cells: Vec<[String; 3]> = rows
             .iter()
             .map(|row| {
-                let size =
-                    if self.has('h') { scaled(row.size, self.flavour == Flavour::Gnu) } else { row.size.to_string() };
+                let size = if self.has('h') {
+                    human_size(row.size, self.flavour == Flavour::Gnu)
+                } else {
+                    row.size.to_string()
+                };
                 [name(&self.users, row.meta.owner), name(&self.groups, row.meta.group), size]
             })
             .collect();
@@ -185,47 +188,53 @@ impl Listing {
         };
         let (users, groups, sizes) = (width(0, 8), width(1, 8), width(2, if self.has('h') { 7 } else { 9 }));
         let links = if self.flavour == Flavour::Gnu { "1" } else { "   1" };
-        let line = |(row, [user, group, size]): (&Row, &[String; 3])| {
-            let (bits, time, name, target) = (permissions(row), time(row), &row.name, &row.target);
+        let line = |(row, [user, group, size]): (&FileInfo, &[String; 3])| {
+            let (bits, time, name, target) = (format_mode(row), format_mtime(row), &row.name, &row.target);
             format!("{bits} {links} {user:<users$} {group:<groups$} {size:>sizes$} {time} {name}{target}\n")
         };
         rows.iter().zip(&cells).map(line).collect()
     }
 }
 
-fn time(row: &Row) -> String {
-    let seconds = BIRTH + i64::try_from(row.meta.modified.as_secs()).unwrap_or(0);
+fn format_mtime(row: &FileInfo) -> String {
+    let seconds = START_UNIX_SECONDS + i64::try_from(row.meta.modified.as_secs()).unwrap_or(0);
     let time = jiff::Timestamp::from_second(seconds).map(|time| time.to_zoned(jiff::tz::TimeZone::UTC));
     time.ok().and_then(|time| jiff::fmt::strtime::format("%b %e %H:%M", &time).ok()).unwrap_or_default()
 }
 
-/// What is at a path, a link as itself.
-pub(super) fn row(view: &View<'_>, file: &str, name: &str) -> Result<Row, Errno> {
+/// Does not follow a final symbolic link.
+pub(super) fn lstat(view: &View<'_>, file: &str, name: &str) -> Result<FileInfo, Errno> {
     let place = view.resolve_link(file)?;
-    view.at(&place).map_or_else(|| view.find(file), Ok).map(|found| shown(found, name))
+    view.node_at(&place).map_or_else(|| view.find(file), Ok).map(|found| to_file_info(found, name))
 }
 
-fn shown(found: Found<'_>, name: &str) -> Row {
+fn to_file_info(found: NodeRef<'_>, name: &str) -> FileInfo {
     let name = name.to_owned();
     match found {
-        Found::File(file) => Row { name, kind: '-', meta: file.meta, size: file.len(), target: String::new() },
-        Found::Directory(folder) => Row { name, kind: 'd', meta: folder.meta, size: BLOCK, target: String::new() },
-        Found::Link(target) => {
-            Row { name, kind: 'l', meta: Meta::root(0o777), size: target.len() as u64, target: format!(" -> {target}") }
+        NodeRef::File(file) => FileInfo { name, kind: '-', meta: file.meta, size: file.len(), target: String::new() },
+        NodeRef::Directory(directory) => {
+            FileInfo { name, kind: 'd', meta: directory.meta, size: BLOCK_SIZE, target: String::new() }
         }
+        NodeRef::Link(target) => FileInfo {
+            name,
+            kind: 'l',
+            meta: Meta::root(0o777),
+            size: target.len() as u64,
+            target: format!(" -> {target}"),
+        },
     }
 }
 
 /// `-rw-r--r--`
-pub(super) fn permissions(row: &Row) -> String {
+pub(super) fn format_mode(row: &FileInfo) -> String {
     let has = |bit: u16| row.meta.mode >> bit & 1 == 1;
-    // What stands in the place of the `x` when the bit of 4000, 2000 or 1000 is set.
+    // The letters that replace `x` when the setuid, setgid or sticky bit is set.
     let special = [(11, 's', 'S'), (10, 's', 'S'), (9, 't', 'T')];
-    let one = |(at, (bit, runs, rests)): (u16, (u16, char, char))| {
+    let one = |(at, (bit, if_executable, if_not_executable)): (u16, (u16, char, char))| {
         let shift = 6 - 3 * at;
         let last = match (has(bit), has(shift)) {
-            (true, true) => runs,
-            (true, false) => rests,
+            (true, true) => if_executable,
+            (true, false) => if_not_executable,
             (false, true) => 'x',
             (false, false) => '-',
         };

@@ -3,8 +3,8 @@
 use super::Context;
 use crate::image::executable::Flavour;
 
-/// Bytes as people read them: GNU rounds up and says `1.5G`, busybox always shows a tenth.
-pub(super) fn scaled(bytes: u64, is_gnu: bool) -> String {
+/// A size such as `1.5G`. GNU rounds up; busybox always shows one decimal.
+pub(super) fn human_size(bytes: u64, is_gnu: bool) -> String {
     let (mut unit, mut size) = (0, 1_u64);
     while unit < 5 && bytes / size >= 1_024 {
         unit += 1;
@@ -32,8 +32,8 @@ pub fn free(context: &mut Context<'_, '_>) -> i32 {
         Some('m') => (bytes >> 20).to_string(),
         Some('g') => (bytes >> 30).to_string(),
         Some('h') if is_gnu && bytes == 0 => "0B".to_owned(),
-        Some('h') if is_gnu => binary(bytes),
-        Some('h') => scaled(bytes, false),
+        Some('h') if is_gnu => human_size_iec(bytes),
+        Some('h') => human_size(bytes, false),
         _ => (bytes / 1_024).to_string(),
     };
     let first = if is_gnu { 8 } else { 7 };
@@ -44,12 +44,12 @@ pub fn free(context: &mut Context<'_, '_>) -> i32 {
     let titles = ["total", "used", "free", "shared", "buff/cache", "available"].map(str::to_owned);
     let memory = [total, used, left, 0, 0, left].map(show);
     let text = row("", &titles) + &row("Mem:", &memory) + &row("Swap:", &[0, 0, 0].map(show));
-    context.say(&text);
+    context.print(&text);
     0
 }
 
-/// `23Gi`, `3.3Gi`: cut, not rounded. Source: procps, `scale_size`.
-fn binary(bytes: u64) -> String {
+/// `23Gi`, `3.3Gi`: truncated, not rounded. Source: procps, `scale_size`.
+fn human_size_iec(bytes: u64) -> String {
     let (mut unit, mut size) = (0, 1_u64);
     while unit < 5 && bytes / size >= 1_024 {
         unit += 1;

@@ -1,49 +1,49 @@
 //! Unix tools, each as a small function or a small state machine over virtual time.
 //!
-//! Texts are those of busybox 1.36 or GNU, as the image has them. **Not modelled.** Options that are not named in a tool's
-//! file are ignored when they change nothing that can be seen, and refused otherwise.
+//! Messages are those of busybox 1.36 or GNU, depending on the image. **Not modelled.** Options that a tool's file does not
+//! name are ignored if they have no visible effect, and rejected otherwise.
 
-pub mod address;
+pub mod allocate;
 mod awk;
 pub mod basics;
+mod connection;
+pub mod copy_move;
 pub mod crictl;
 pub mod date;
-pub mod describe;
-mod dial;
 pub mod du;
 pub mod echo;
-pub mod edit;
 mod etcdctl;
 pub mod expr;
 pub mod files;
 pub mod filter;
 mod format;
-pub mod inspect;
+pub mod ip;
 mod job;
 pub mod kill;
-mod lines;
-pub mod listeners;
 pub mod ls;
 pub mod memory;
 pub mod mounts;
 pub mod net;
+pub mod netstat;
 pub mod permissions;
-mod posix;
+mod posix_regex;
 pub mod printf;
 pub mod promtool;
 pub mod ps;
 pub(crate) mod psql;
+pub mod readlink;
 mod redis_cli;
 pub mod resolve;
 pub mod run;
+pub mod sed_in_place;
 pub mod stat;
+mod stdio;
+pub mod system_info;
 pub mod tar;
 pub mod test;
-mod texts;
-pub mod transfer;
-pub mod zeros;
+mod text_tools;
 
-pub use run::Run;
+pub use run::ToolProcess;
 
 use std::sync::Arc;
 
@@ -54,37 +54,33 @@ use super::kernel::Kernel;
 use super::kernel::container::Environment;
 use super::kernel::process::HostPid;
 
-/// Stands for the end of a line within a complaint, so that the shell puts its name before the first line only.
-pub const INNER: &str = "\u{1}";
+/// Placeholder for a newline inside an error message, so that the shell prefixes only the first line with its name.
+pub const INNER_NEWLINE: &str = "\u{1}";
 
-/// A tool that cannot begin: its exit code and what it says.
-pub type Refusal = (i32, String);
+/// The exit code and error message of a tool that cannot start.
+pub type CommandError = (i32, String);
 
-/// What a tool sees of the world.
+/// The execution context of a tool: its process, arguments, environment and output buffers.
 #[derive(Debug)]
 pub struct Context<'a, 'm> {
-    /// Files and processes.
     pub kernel: &'a mut Kernel<'m>,
-    /// The process.
+    /// The process that runs the tool.
     pub host: HostPid,
-    /// Its command line.
     pub argv: &'a [String],
-    /// Whose tool it is.
+    /// The implementation to imitate.
     pub flavour: Flavour,
-    /// Its variables.
     pub env: Environment,
     /// The shell that runs it as a builtin, if one does.
     pub shell: Option<Dialect>,
-    /// The variable that takes what it says instead (`printf -v`).
+    /// The variable that receives the output instead of stdout (`printf -v`).
     pub variable: Option<String>,
-    /// What it says.
+    /// Buffered stdout.
     pub out: Vec<u8>,
-    /// What it says to standard error.
+    /// Buffered stderr.
     pub err: Vec<u8>,
 }
 
 impl<'a, 'm> Context<'a, 'm> {
-    /// A tool's view of the world.
     #[must_use]
     pub fn new(
         kernel: &'a mut Kernel<'m>,
@@ -96,66 +92,64 @@ impl<'a, 'm> Context<'a, 'm> {
         Self { kernel, host, argv, flavour, env, shell: None, variable: None, out: Vec::new(), err: Vec::new() }
     }
 
-    /// The same as a builtin of a shell.
+    /// Makes the tool run as a shell builtin.
     #[must_use]
     pub fn in_shell(mut self, dialect: Dialect) -> Self {
         self.shell = Some(dialect);
         self
     }
 
-    /// Its own name.
+    /// The base name of `argv[0]`.
     #[must_use]
     pub fn name(&self) -> &'a str {
         path::base_name(self.argv.first().map_or("", String::as_str))
     }
 
-    /// Writes text.
-    pub fn say(&mut self, text: &str) {
+    pub fn print(&mut self, text: &str) {
         self.out.extend_from_slice(text.as_bytes());
     }
 
-    /// Writes a line.
-    pub fn line(&mut self, text: &str) {
-        self.say(text);
+    pub fn print_line(&mut self, text: &str) {
+        self.print(text);
         self.out.push(b'\n');
     }
 
-    /// `name: text` on standard error, or just the text for a shell, which adds the names.
-    pub fn complain(&mut self, text: &str) {
+    /// Writes `name: text` to stderr. A builtin writes only the text, because the shell adds the prefix.
+    pub fn print_error(&mut self, text: &str) {
         let name = self.name();
-        let line = if self.shell.is_some() { text.replace('\n', INNER) + "\n" } else { format!("{name}: {text}\n") };
+        let line =
+            if self.shell.is_some() { text.replace('\n', INNER_NEWLINE) + "\n" } else { format!("{name}: {text}\n") };
         self.err.extend_from_slice(line.as_bytes());
     }
 
-    /// The arguments that begin with a dash, letter by letter, and the others.
+    /// Splits the arguments into option letters and operands.
     #[must_use]
     pub fn options(&self) -> (String, Vec<&'a str>) {
         let mut letters = String::new();
         let mut operands = Vec::new();
         let mut only_operands = false;
-        for word in &self.argv[1..] {
-            match word.strip_prefix('-') {
+        for arg in &self.argv[1..] {
+            match arg.strip_prefix('-') {
                 Some("-") => only_operands = true,
                 Some(found) if !only_operands && !found.is_empty() => letters.push_str(found),
-                _ => operands.push(word.as_str()),
+                _ => operands.push(arg.as_str()),
             }
         }
         (letters, operands)
     }
 
-    /// A path as seen from the process's folder.
+    /// Makes a path absolute, relative to the working directory.
     #[must_use]
     pub fn path(&self, file: &str) -> String {
         path::absolute(&self.cwd(), file)
     }
 
-    /// The process's folder.
     #[must_use]
     pub fn cwd(&self) -> Arc<str> {
         self.kernel.sandbox.processes.get(&self.host).map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
     }
 
-    /// Its files.
+    /// The file system as the process sees it.
     ///
     /// # Errors
     /// [`Errno::NotFound`] outside a container.
@@ -167,7 +161,7 @@ impl<'a, 'm> Context<'a, 'm> {
 }
 
 /// Runs a tool that needs neither time nor input; `None` when `argv[0]` is no such tool.
-pub fn instant(context: &mut Context<'_, '_>) -> Option<i32> {
+pub fn run_immediate(context: &mut Context<'_, '_>) -> Option<i32> {
     Some(match context.name() {
         "echo" => echo::echo(context),
         "printf" => printf::printf(context),
@@ -181,37 +175,37 @@ pub fn instant(context: &mut Context<'_, '_>) -> Option<i32> {
         "date" => date::date(context),
         "expr" => expr::expr(context),
         "which" => basics::which(context),
-        "hostname" => describe::hostname(context),
-        "id" => describe::id(context),
-        "whoami" => describe::whoami(context),
-        "uname" => describe::uname(context),
-        "nproc" => describe::nproc(context),
-        "printenv" => describe::printenv(context),
+        "hostname" => system_info::hostname(context),
+        "id" => system_info::id(context),
+        "whoami" => system_info::whoami(context),
+        "uname" => system_info::uname(context),
+        "nproc" => system_info::nproc(context),
+        "printenv" => system_info::printenv(context),
         "ps" => ps::ps(context),
         "pidof" => ps::pidof(context),
         "pgrep" | "pkill" | "killall" => ps::pgrep(context),
         "free" => memory::free(context),
         "mount" => mounts::mount(context),
         "df" => mounts::df(context),
-        "ss" => listeners::ss(context),
-        "netstat" => listeners::netstat(context),
-        "ip" => address::ip(context),
+        "ss" => netstat::ss(context),
+        "netstat" => netstat::netstat(context),
+        "ip" => ip::ip(context),
         "stat" => stat::stat(context),
         "du" => du::du(context),
         "ls" => ls::ls(context),
-        "readlink" | "realpath" => inspect::readlink(context),
+        "readlink" | "realpath" => readlink::readlink(context),
         "mkdir" => files::mkdir(context),
         "rmdir" => files::rmdir(context),
         "rm" => files::rm(context),
         "touch" => files::touch(context),
-        "cp" => transfer::cp(context),
-        "mv" => transfer::mv(context),
+        "cp" => copy_move::cp(context),
+        "mv" => copy_move::mv(context),
         "ln" => files::ln(context),
         "chmod" => permissions::chmod(context),
         "chown" => permissions::chown(context),
         "mktemp" => files::mktemp(context),
-        "dd" => zeros::dd(context),
-        "fallocate" | "truncate" => zeros::fallocate(context),
+        "dd" => allocate::dd(context),
+        "fallocate" | "truncate" => allocate::fallocate(context),
         "promtool" => promtool::promtool(context),
         "crictl" => crictl::crictl(context),
         _ => return None,

@@ -1,30 +1,30 @@
-//! Who may do what with files: `chmod`, `chown`.
+//! `chmod` and `chown`: file modes and ownership.
 
 use super::Context;
 use crate::fs::tree::Meta;
-use crate::fs::view::Found;
+use crate::fs::view::NodeRef;
 use crate::fs::{Errno, View};
 use crate::image::executable::Flavour;
 
-/// Letters that are options; others behind a dash are a mode, like `-x`.
+/// Option letters. Any other letter after a dash is a mode, like `-x`.
 const OPTIONS: &str = "RcfhvHLP";
 
 /// `chmod [-R] mode path…`: octal, or `+x` and the like.
 pub fn chmod(context: &mut Context<'_, '_>) -> i32 {
-    let (is_deep, words) = words(context);
-    let Some((mode, files)) = words.split_first() else { return 1 };
-    let change = |meta: &mut Meta| meta.mode = changed(meta.mode, mode);
-    each(context, files, is_deep, "permissions", &|view, file| view.set_meta(file, change))
+    let (is_recursive, args) = parse_args(context);
+    let Some((mode, files)) = args.split_first() else { return 1 };
+    let change = |meta: &mut Meta| meta.mode = apply_mode(meta.mode, mode);
+    change_each(context, files, is_recursive, "permissions", &|view, file| view.set_meta(file, change))
 }
 
 /// `chown [-R] user[:group] path…`, by number or by name.
 pub fn chown(context: &mut Context<'_, '_>) -> i32 {
-    let (is_deep, words) = words(context);
-    let Some((owner, files)) = words.split_first() else { return 1 };
-    let (user, group) = match owner_of(context, owner) {
+    let (is_recursive, args) = parse_args(context);
+    let Some((owner, files)) = args.split_first() else { return 1 };
+    let (user, group) = match parse_owner(context, owner) {
         Ok(found) => found,
         Err(text) => {
-            context.complain(&text);
+            context.print_error(&text);
             return 1;
         }
     };
@@ -32,8 +32,8 @@ pub fn chown(context: &mut Context<'_, '_>) -> i32 {
         meta.owner = user.unwrap_or(meta.owner);
         meta.group = group.unwrap_or(meta.group);
     };
-    each(context, files, is_deep, "ownership", &|view, file| {
-        // Nobody else gives files away, not even their owner.
+    change_each(context, files, is_recursive, "ownership", &|view, file| {
+        // Only root may change ownership; not even the owner may.
         if view.user != 0 {
             return Err(Errno::NotPermitted);
         }
@@ -41,8 +41,8 @@ pub fn chown(context: &mut Context<'_, '_>) -> i32 {
     })
 }
 
-/// The numbers that `user:group` means in this container; `user:` is the group that the user has.
-fn owner_of(context: &mut Context<'_, '_>, owner: &str) -> Result<(Option<u32>, Option<u32>), String> {
+/// Resolves `user:group` to a UID and GID in this container; `user:` selects the user's primary group.
+fn parse_owner(context: &mut Context<'_, '_>, owner: &str) -> Result<(Option<u32>, Option<u32>), String> {
     let mut text = |file: &str| {
         let bytes = context.view().ok().and_then(|view| view.read(file).ok()).unwrap_or_default();
         String::from_utf8_lossy(&bytes).into_owned()
@@ -50,10 +50,10 @@ fn owner_of(context: &mut Context<'_, '_>, owner: &str) -> Result<(Option<u32>, 
     let (users, groups) = (text("/etc/passwd"), text("/etc/group"));
     let (user, group) = owner.split_once(':').map_or((owner, None), |(user, group)| (user, Some(group)));
     let has_own_group = group == Some("") && !user.is_empty();
-    let uid = number_of(&users, user, 2);
+    let uid = lookup_id(&users, user, 2);
     let gid = match has_own_group {
-        true => number_of(&users, user, 3),
-        false => number_of(&groups, group.unwrap_or_default(), 2),
+        true => lookup_id(&users, user, 3),
+        false => lookup_id(&groups, group.unwrap_or_default(), 2),
     };
     if let (Ok(uid), Ok(gid)) = (uid, gid) {
         return Ok((uid, gid));
@@ -68,11 +68,11 @@ fn owner_of(context: &mut Context<'_, '_>, owner: &str) -> Result<(Option<u32>, 
     })
 }
 
-/// A number by itself, or that of a name in a file such as `/etc/passwd`.
-fn number_of(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
+/// Looks a name up in a file such as `/etc/passwd`, or parses a numeric ID.
+fn lookup_id(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
     match name {
         "" => return Ok(None),
-        // Every image knows who may do everything, whatever its files say.
+        // `root` resolves in every image, whatever its files say.
         "root" => return Ok(Some(0)),
         _ => {}
     }
@@ -81,34 +81,34 @@ fn number_of(text: &str, name: &str, field: usize) -> Result<Option<u32>, ()> {
     found.or_else(|| name.parse().ok()).map(Some).ok_or(())
 }
 
-/// Whether folders are meant with all that is in them, and the words that are no options.
-fn words<'a>(context: &Context<'a, '_>) -> (bool, Vec<&'a String>) {
-    let is_option = |word: &&String| match word.strip_prefix('-') {
+/// Returns whether `-R` is given, and the operands.
+fn parse_args<'a>(context: &Context<'a, '_>) -> (bool, Vec<&'a String>) {
+    let is_option = |arg: &&String| match arg.strip_prefix('-') {
         Some(letters) => letters == "-recursive" || letters.chars().all(|letter| OPTIONS.contains(letter)),
         None => false,
     };
-    let (options, words): (Vec<_>, Vec<_>) = context.argv[1..].iter().partition(is_option);
-    (options.iter().any(|option| option.contains('R') || *option == "--recursive"), words)
+    let (options, args): (Vec<_>, Vec<_>) = context.argv[1..].iter().partition(is_option);
+    (options.iter().any(|option| option.contains('R') || *option == "--recursive"), args)
 }
 
-fn each(
+fn change_each(
     context: &mut Context<'_, '_>,
     operands: &[&String],
-    is_deep: bool,
+    is_recursive: bool,
     what: &str,
     change: &dyn Fn(&mut View<'_>, &str) -> Result<(), Errno>,
 ) -> i32 {
     let mut status = 0;
     for operand in operands {
-        let whole = context.path(operand);
+        let absolute = context.path(operand);
         let result = context.view().map(|mut view| {
-            let files = if is_deep { with_all_below(&view, &whole) } else { vec![whole.clone()] };
+            let files = if is_recursive { walk(&view, &absolute) } else { vec![absolute.clone()] };
             files.into_iter().map(|file| (change(&mut view, &file), file)).collect::<Vec<_>>()
         });
         for (error, file) in result.unwrap_or_default().into_iter().filter_map(|(done, file)| Some((done.err()?, file)))
         {
-            let name = file.replacen(&whole, operand, 1);
-            context.complain(&match (context.flavour, error) {
+            let name = file.replacen(&absolute, operand, 1);
+            context.print_error(&match (context.flavour, error) {
                 (Flavour::Busybox, _) => format!("{name}: {error}"),
                 (Flavour::Gnu, Errno::NotFound) => format!("cannot access '{name}': {error}"),
                 (Flavour::Gnu, _) => format!("changing {what} of '{name}': {error}"),
@@ -119,10 +119,11 @@ fn each(
     status
 }
 
-/// A path, and those of everything that lies below it. What links point to is somewhere else.
-fn with_all_below(view: &View<'_>, path: &str) -> Vec<String> {
-    let is_link =
-        |path: &String| view.resolve_link(path).is_ok_and(|place| matches!(view.at(&place), Some(Found::Link(_))));
+/// A path and all its descendants, except symbolic links.
+fn walk(view: &View<'_>, path: &str) -> Vec<String> {
+    let is_link = |path: &String| {
+        view.resolve_link(path).is_ok_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_))))
+    };
     let mut all = vec![path.to_owned()];
     let mut next = 0;
     while let Some(folder) = all.get(next).map(|path| path.trim_end_matches('/').to_owned()) {
@@ -135,14 +136,14 @@ fn with_all_below(view: &View<'_>, path: &str) -> Vec<String> {
 
 /// Permission bits after `+x`, `u=rw,go=`, `644`.
 #[must_use]
-pub fn changed(mode: u16, change: &str) -> u16 {
+pub fn apply_mode(mode: u16, change: &str) -> u16 {
     match u16::from_str_radix(change, 8) {
         Ok(bits) => bits,
-        Err(_) => change.split(',').fold(mode, changed_by_letters),
+        Err(_) => change.split(',').fold(mode, apply_symbolic_mode),
     }
 }
 
-fn changed_by_letters(mode: u16, change: &str) -> u16 {
+fn apply_symbolic_mode(mode: u16, change: &str) -> u16 {
     let Some(at) = change.find(['+', '-', '=']) else { return mode };
     let who = &change[..at];
     let bits = change[at + 1..].chars().fold(0, |bits, letter| {
@@ -154,10 +155,10 @@ fn changed_by_letters(mode: u16, change: &str) -> u16 {
             _ => 0,
         }
     });
-    let is_meant = |letter: &char| who.is_empty() || who.contains('a') || who.contains(*letter);
-    let meant: Vec<u16> =
-        [('u', 6), ('g', 3), ('o', 0)].into_iter().filter(|(it, _)| is_meant(it)).map(|it| it.1).collect();
-    let mask = |bits: u16| meant.iter().fold(0, |mask, shift| mask | bits << shift);
+    let is_selected = |letter: &char| who.is_empty() || who.contains('a') || who.contains(*letter);
+    let shifts: Vec<u16> =
+        [('u', 6), ('g', 3), ('o', 0)].into_iter().filter(|(it, _)| is_selected(it)).map(|it| it.1).collect();
+    let mask = |bits: u16| shifts.iter().fold(0, |mask, shift| mask | bits << shift);
     match &change[at..=at] {
         "-" => mode & !mask(bits),
         "=" => mode & !mask(7) | mask(bits),

@@ -1,12 +1,12 @@
 //! `ps`, `pidof`, `pgrep` and `pkill`: the processes of the namespace.
 
-use super::basics::BIRTH;
+use super::basics::START_UNIX_SECONDS;
 use super::filter::arguments::Arguments;
-use super::{Context, describe};
-use crate::cri::Sender;
+use super::{Context, system_info};
+use crate::cri::SignalSender;
 use crate::fs::path;
 use crate::image::executable::Flavour;
-use crate::kernel::process::{HostPid, Life};
+use crate::kernel::process::{HostPid, ProcessState};
 use crate::kernel::{Kernel, Process, Sandbox};
 use crate::signal::Signal;
 
@@ -17,34 +17,33 @@ pub(super) struct ProcessRow {
     pub(super) parent: u32,
     pub(super) user: String,
     pub(super) name: String,
-    /// Its command line; its name in brackets when it has ended.
+    /// The command line, or the name in brackets for a zombie.
     pub(super) command: String,
-    /// `R` runs, `S` sleeps, `T` is stopped, `Z` has ended and nobody has asked how.
+    /// `R` running, `S` sleeping, `T` stopped, `Z` zombie.
     pub(super) state: char,
     pub(super) cpu_milli: u64,
-    /// Processor time used, in microseconds.
-    pub(super) spent: u64,
+    pub(super) cpu_micros: u64,
     pub(super) memory: u64,
-    /// When it began, in seconds since 1970.
-    since: i64,
+    /// Unix time, in seconds.
+    started_at: i64,
 }
 
-/// Every process that `host` can see, by number.
+/// Every process that `host` can see, sorted by PID.
 pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<ProcessRow> {
-    let Some(own) = kernel.sandbox.processes.get(&host) else { return Vec::new() };
-    let namespace = own.namespace;
-    let names = own.container.map(|container| describe::user_names(container, kernel)).unwrap_or_default();
+    let Some(caller) = kernel.sandbox.processes.get(&host) else { return Vec::new() };
+    let namespace = caller.namespace;
+    let names = caller.container.map(|container| system_info::user_names(container, kernel)).unwrap_or_default();
     let mut rows: Vec<ProcessRow> = Vec::new();
-    let add = |sandbox: &Sandbox, rows: &mut Vec<ProcessRow>, is_seen: &dyn Fn(&Process) -> bool| {
+    let add = |sandbox: &Sandbox, rows: &mut Vec<ProcessRow>, is_visible: &dyn Fn(&Process) -> bool| {
         let parent_of = |host: HostPid| sandbox.processes.get(&host).map_or(0, |parent| parent.pid);
-        for process in sandbox.processes.values().filter(|process| is_seen(process)) {
+        for process in sandbox.processes.values().filter(|process| is_visible(process)) {
             let name = process.argv.first().map_or("", |name| path::base_name(name)).to_owned();
             let cpu_milli = if process.is_alive() { process.cpu_milli(&sandbox.config.hostname) } else { 0 };
-            let state = match process.life {
-                Life::Zombie(_) => 'Z',
-                Life::Stopped => 'T',
-                Life::Alive if process.host == host || cpu_milli >= 500 => 'R',
-                Life::Alive => 'S',
+            let state = match process.state {
+                ProcessState::Zombie(_) => 'Z',
+                ProcessState::Stopped => 'T',
+                ProcessState::Alive if process.host == host || cpu_milli >= 500 => 'R',
+                ProcessState::Alive => 'S',
             };
             rows.push(ProcessRow {
                 host: process.host,
@@ -55,17 +54,17 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
                 name,
                 state,
                 cpu_milli,
-                spent: process.cpu_spent(kernel.now, &sandbox.config.hostname),
+                cpu_micros: process.cpu_spent(kernel.now, &sandbox.config.hostname),
                 memory: process.memory,
-                since: BIRTH + i64::try_from(process.since.as_secs()).unwrap_or(0),
+                started_at: START_UNIX_SECONDS + i64::try_from(process.started_at.as_secs()).unwrap_or(0),
             });
         }
     };
     add(kernel.sandbox, &mut rows, &|process| process.namespace == namespace);
-    for other in &kernel.shared.neighbours {
+    for other in &kernel.shared.other_sandboxes {
         let first = rows.len();
         add(other, &mut rows, &|_| true);
-        // In the machine's own namespace they have other numbers.
+        // Processes of other Pods appear with their host PIDs.
         for row in &mut rows[first..] {
             row.pid = row.host.0;
             let parent = other.processes.get(&row.host).and_then(|process| process.parent);
@@ -79,7 +78,7 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
 /// `ps`: every process of the namespace, as busybox shows them, or as procps does with `-ef`, `aux` and `-o`.
 pub fn ps(context: &mut Context<'_, '_>) -> i32 {
     let rows = process_rows(context.host, context.kernel);
-    let arguments = Arguments::read(&context.argv[1..], "o");
+    let arguments = Arguments::parse(&context.argv[1..], "o");
     let columns: Vec<String> = arguments
         .values
         .iter()
@@ -87,65 +86,67 @@ pub fn ps(context: &mut Context<'_, '_>) -> i32 {
         .flat_map(|(_, list)| list.split(',').map(str::to_owned))
         .collect();
     let has = |letter| arguments.letters.contains(letter);
-    let is_bsd = arguments.operands.iter().any(|word| word.contains('u'));
+    let is_bsd = arguments.operands.iter().any(|arg| arg.contains('u'));
     let text = if !columns.is_empty() {
-        chosen(&rows, &columns, context.flavour == Flavour::Busybox)
+        format_columns(&rows, &columns, context.flavour == Flavour::Busybox)
     } else if context.flavour == Flavour::Busybox {
         let line = |row: &ProcessRow| {
-            let seconds = row.spent / 1_000_000;
+            let seconds = row.cpu_micros / 1_000_000;
             format!("{:>5} {:<8} {:>2}:{:02} {}\n", row.pid, row.user, seconds / 60, seconds % 60, row.command)
         };
         "PID   USER     TIME  COMMAND\n".to_owned() + &rows.iter().map(line).collect::<String>()
     } else if is_bsd {
         let total = context.kernel.shared.memory_capacity.max(1);
         "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n".to_owned()
-            + &rows.iter().map(|row| by_user(row, total)).collect::<String>()
+            + &rows.iter().map(|row| user_format_line(row, total)).collect::<String>()
     } else if has('f') {
         "UID          PID    PPID  C STIME TTY          TIME CMD\n".to_owned()
-            + &rows.iter().map(in_full).collect::<String>()
+            + &rows.iter().map(full_format_line).collect::<String>()
     } else {
-        let line =
-            |row: &ProcessRow| format!("{:>7} ?        {} {}\n", row.pid, hours(row.spent), gone(row, &row.name));
+        let line = |row: &ProcessRow| {
+            format!("{:>7} ?        {} {}\n", row.pid, format_cpu_time(row.cpu_micros), mark_defunct(row, &row.name))
+        };
         "    PID TTY          TIME CMD\n".to_owned() + &rows.iter().map(line).collect::<String>()
     };
-    context.say(&text);
+    context.print(&text);
     0
 }
 
-/// procps marks what has ended.
-fn gone(row: &ProcessRow, command: &str) -> String {
+/// Marks zombies as procps does.
+fn mark_defunct(row: &ProcessRow, command: &str) -> String {
     if row.state == 'Z' { format!("{command} <defunct>") } else { command.to_owned() }
 }
 
-fn hours(micros: u64) -> String {
+fn format_cpu_time(micros: u64) -> String {
     let seconds = micros / 1_000_000;
     format!("{:02}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
 }
 
-fn clock(seconds: i64) -> String {
+fn format_start_time(seconds: i64) -> String {
     let time = jiff::Timestamp::from_second(seconds);
     time.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M").to_string()).unwrap_or_default()
 }
 
-fn in_full(row: &ProcessRow) -> String {
+fn full_format_line(row: &ProcessRow) -> String {
     let percent = row.cpu_milli / 10;
-    let (start, time, command) = (clock(row.since), hours(row.spent), gone(row, &row.command));
+    let (start, time, command) =
+        (format_start_time(row.started_at), format_cpu_time(row.cpu_micros), mark_defunct(row, &row.command));
     format!("{:<8} {:>7} {:>7} {percent:>2} {start} ?        {time} {command}\n", row.user, row.pid, row.parent)
 }
 
-fn by_user(row: &ProcessRow, total: u64) -> String {
+fn user_format_line(row: &ProcessRow, total: u64) -> String {
     let share = |thousandths: u64| format!("{}.{}", thousandths / 10, thousandths % 10);
     let (cpu, memory, kib) = (share(row.cpu_milli), share(row.memory * 1_000 / total), row.memory / 1_024);
-    let seconds = row.spent / 1_000_000;
+    let seconds = row.cpu_micros / 1_000_000;
     format!(
         "{:<8} {:>7} {cpu:>4} {memory:>4} {kib:>6} {kib:>5} ?        {:<4} {} {:>3}:{:02} {}\n",
         row.user,
         row.pid,
         row.state,
-        clock(row.since),
+        format_start_time(row.started_at),
         seconds / 60,
         seconds % 60,
-        gone(row, &row.command)
+        mark_defunct(row, &row.command)
     )
 }
 
@@ -169,14 +170,14 @@ const COLUMNS: &[Column] = &[
 ];
 
 /// `-o pid,ppid,comm`, and `-o pid=` without a title.
-fn chosen(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> String {
+fn format_columns(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> String {
     let columns: Vec<(&str, &str, usize, bool)> = wanted
         .iter()
-        .map(|word| {
-            let (name, title) = word.split_once('=').map_or((word.as_str(), None), |(name, title)| (name, Some(title)));
+        .map(|arg| {
+            let (name, title) = arg.split_once('=').map_or((arg.as_str(), None), |(name, title)| (name, Some(title)));
             let known = COLUMNS.iter().find(|(names, ..)| names.contains(&name));
-            let (_, usual, procps, busybox, is_number) = known.copied().unwrap_or((&[], "?", 5, 5, false));
-            (name, title.unwrap_or(usual), if is_busybox { busybox } else { procps }, is_number)
+            let (_, default_title, procps, busybox, is_number) = known.copied().unwrap_or((&[], "?", 5, 5, false));
+            (name, title.unwrap_or(default_title), if is_busybox { busybox } else { procps }, is_number)
         })
         .collect();
     let line = |cell: &dyn Fn(&str, &str) -> String, is_title: bool| {
@@ -193,10 +194,10 @@ fn chosen(rows: &[ProcessRow], wanted: &[String], is_busybox: bool) -> String {
     };
     let has_titles = columns.iter().any(|(_, title, ..)| !title.is_empty());
     let titles = if has_titles { line(&|_, title| title.to_owned(), true) } else { String::new() };
-    titles + &rows.iter().map(|row| line(&|name, _| value(row, name, is_busybox), false)).collect::<String>()
+    titles + &rows.iter().map(|row| line(&|name, _| column_value(row, name, is_busybox), false)).collect::<String>()
 }
 
-fn value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
+fn column_value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
     let kib = row.memory / 1_024;
     match column {
         "pid" => row.pid.to_string(),
@@ -204,9 +205,9 @@ fn value(row: &ProcessRow, column: &str, is_busybox: bool) -> String {
         "user" | "euser" | "ruser" => row.user.clone(),
         "comm" | "ucomm" => row.name.clone(),
         "args" | "cmd" | "command" if is_busybox => row.command.clone(),
-        "args" | "cmd" | "command" => gone(row, &row.command),
+        "args" | "cmd" | "command" => mark_defunct(row, &row.command),
         "stat" | "s" | "state" => row.state.to_string(),
-        "time" => hours(row.spent),
+        "time" => format_cpu_time(row.cpu_micros),
         "rss" | "vsz" | "vsize" if is_busybox && kib > 9_999 => format!("{}m", kib / 1_024),
         "rss" | "vsz" | "vsize" => kib.to_string(),
         "pcpu" | "%cpu" => format!("{}.{}", row.cpu_milli / 10, row.cpu_milli % 10),
@@ -223,7 +224,7 @@ pub fn pidof(context: &mut Context<'_, '_>) -> i32 {
     if pids.is_empty() {
         return 1;
     }
-    context.line(&pids.join(" "));
+    context.print_line(&pids.join(" "));
     0
 }
 
@@ -231,35 +232,37 @@ pub fn pidof(context: &mut Context<'_, '_>) -> i32 {
 pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
     let signals = context.name() != "pgrep";
     let mut signal = Signal::Term;
-    let mut words = Vec::new();
-    for word in &context.argv[1..] {
-        match word.strip_prefix('-').map(str::parse) {
+    let mut args = Vec::new();
+    for arg in &context.argv[1..] {
+        match arg.strip_prefix('-').map(str::parse) {
             Some(Ok(named)) if signals => signal = named,
-            _ => words.push(word.clone()),
+            _ => args.push(arg.clone()),
         }
     }
-    let arguments = Arguments::read(&words, "u");
+    let arguments = Arguments::parse(&args, "u");
     let Some(pattern) = arguments.operands.first() else {
-        context.complain("no matching criteria specified");
+        context.print_error("no matching criteria specified");
         return 2;
     };
     let has = |letter| arguments.letters.contains(letter);
     let is_exact = has('x') || context.name() == "killall";
     let Ok(pattern) = regex::Regex::new(&if is_exact { format!("^(?:{pattern})$") } else { pattern.clone() }) else {
-        context.complain("bad regex");
+        context.print_error("bad regex");
         return 2;
     };
-    let own = context.host;
-    let rows = process_rows(own, context.kernel);
+    let caller = context.host;
+    let rows = process_rows(caller, context.kernel);
     let text = |row: &ProcessRow| if has('f') { row.command.clone() } else { row.name.clone() };
     let found: Vec<&ProcessRow> =
-        rows.iter().filter(|row| row.host != own && row.state != 'Z' && pattern.is_match(&text(row))).collect();
-    let sender = context.kernel.sandbox.processes.get(&own).map(|process| (process.pid, process.cause));
+        rows.iter().filter(|row| row.host != caller && row.state != 'Z' && pattern.is_match(&text(row))).collect();
+    let sender = context.kernel.sandbox.processes.get(&caller).map(|process| (process.pid, process.cause));
     for row in &found {
         match sender {
-            Some((pid, cause)) if signals => context.kernel.signal_any(row.host, signal, Sender::Process(pid), cause),
-            _ if has('l') => context.line(&format!("{} {}", row.pid, row.name)),
-            _ => context.line(&row.pid.to_string()),
+            Some((pid, cause)) if signals => {
+                context.kernel.signal_any(row.host, signal, SignalSender::Process(pid), cause)
+            }
+            _ if has('l') => context.print_line(&format!("{} {}", row.pid, row.name)),
+            _ => context.print_line(&row.pid.to_string()),
         }
     }
     i32::from(found.is_empty())

@@ -10,39 +10,37 @@ use podlab_engine::{SimDuration, SimTime};
 /// How long `dig` and `nslookup` wait for an answer. Source: BIND, `dighost.c`.
 const TIMEOUT: SimDuration = SimDuration::from_secs(5);
 
-/// A name on its way to addresses.
+/// A DNS lookup in progress.
 #[derive(Clone, Debug)]
 pub struct Resolver {
     candidates: Vec<String>,
     next: usize,
     record: RecordType,
     servers: Vec<IpAddr>,
-    /// How many questions about the present name have got no answer.
-    tried: usize,
+    /// Unanswered queries for the current candidate.
+    failed_attempts: usize,
     attempts: usize,
     timeout: SimDuration,
-    /// The name as it was given: the C library asks for it too when nobody answers about the others.
-    bare: Option<String>,
+    /// The name as given. The C library still queries it when a search list candidate times out.
+    bare_name: Option<String>,
     has_failed: bool,
-    asked: Option<(OutgoingId, SimTime)>,
-    /// The port from which it asks, if it keeps to one.
+    pending: Option<(OutgoingId, SimTime)>,
+    /// The source port, if it is fixed.
     pub port: Option<u16>,
 }
 
-/// What became of a name.
+/// The state or result of a lookup.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Answer {
+pub enum Resolution {
     /// Records, with the full name that had them.
     Records(String, Vec<DnsRecord>),
-    /// No candidate exists; aliases that were seen on the way.
-    Missing(Vec<DnsRecord>),
-    /// The server said that it failed.
-    Failed,
-    /// Nobody answered.
-    Silence,
-    /// Nobody listens there.
+    /// No candidate exists. Holds the aliases that were returned.
+    NotFound(Vec<DnsRecord>),
+    ServerFailure,
+    TimedOut,
+    /// Nothing listens on the server's port.
     Refused,
-    /// Still waiting; look again at this instant at the latest.
+    /// The pending query and its deadline.
     Waiting(OutgoingId, SimTime),
 }
 
@@ -55,49 +53,49 @@ impl Resolver {
         let attempts = usize::try_from(dns.attempts()).unwrap_or(1);
         Self {
             timeout: dns.timeout(),
-            bare: Some(name.trim_end_matches('.').to_owned()),
-            ..Self::of(dns.names(name), RecordType::A, dns.nameservers.clone(), attempts)
+            bare_name: Some(name.trim_end_matches('.').to_owned()),
+            ..Self::with_candidates(dns.search_names(name), RecordType::A, dns.nameservers.clone(), attempts)
         }
     }
 
-    /// A question for exactly these names, so often to each server.
+    /// Queries exactly these names, with `attempts` tries per server.
     #[must_use]
-    pub fn of(candidates: Vec<String>, record: RecordType, servers: Vec<IpAddr>, attempts: usize) -> Self {
+    pub fn with_candidates(candidates: Vec<String>, record: RecordType, servers: Vec<IpAddr>, attempts: usize) -> Self {
         Self {
             candidates,
             next: 0,
             record,
             servers,
-            tried: 0,
+            failed_attempts: 0,
             attempts,
             timeout: TIMEOUT,
-            bare: None,
+            bare_name: None,
             has_failed: false,
-            asked: None,
+            pending: None,
             port: None,
         }
     }
 
-    /// Goes on; asks again or the next name when it is time.
-    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Answer {
+    /// Advances the lookup: retries, or moves on to the next candidate.
+    pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Resolution {
         let mut aliases = Vec::new();
         loop {
-            let Some((asked, deadline)) = self.asked else {
+            let Some((pending, deadline)) = self.pending else {
                 if self.servers.is_empty() {
-                    return Answer::Silence;
+                    return Resolution::TimedOut;
                 }
                 let Some(name) = self.candidates.get(self.next).cloned() else {
-                    return if self.has_failed { Answer::Failed } else { Answer::Missing(aliases) };
+                    return if self.has_failed { Resolution::ServerFailure } else { Resolution::NotFound(aliases) };
                 };
-                let server = self.servers[self.tried % self.servers.len()];
-                let what = Outgoing::Dns { server, name, record: self.record, port: self.port };
-                self.asked = Some((kernel.ask(host, what), kernel.now + self.timeout));
+                let server = self.servers[self.failed_attempts % self.servers.len()];
+                let query = Outgoing::Dns { server, name, record: self.record, port: self.port };
+                self.pending = Some((kernel.send_request(host, query), kernel.now + self.timeout));
                 continue;
             };
             let name = self.candidates.get(self.next).cloned().unwrap_or_default();
-            match kernel.take_answer(asked) {
+            match kernel.take_response(pending) {
                 Some(OutgoingResult::Dns(DnsOutcome::Records(records))) if !records.is_empty() => {
-                    return Answer::Records(name, records);
+                    return Resolution::Records(name, records);
                 }
                 Some(OutgoingResult::Dns(outcome)) => {
                     match outcome {
@@ -105,35 +103,35 @@ impl Resolver {
                         DnsOutcome::ServerFailure => self.has_failed = true,
                         DnsOutcome::Records(_) => {}
                     }
-                    (self.next, self.tried) = (self.next + 1, 0);
+                    (self.next, self.failed_attempts) = (self.next + 1, 0);
                 }
-                Some(_) if self.is_last_try() => return Answer::Refused,
-                Some(_) => self.tried += 1,
+                Some(_) if self.is_last_try() => return Resolution::Refused,
+                Some(_) => self.failed_attempts += 1,
                 None if kernel.now >= deadline => {
-                    kernel.give_up(asked);
+                    kernel.cancel_request(pending);
                     if !self.is_last_try() {
-                        self.tried += 1;
+                        self.failed_attempts += 1;
                     } else if !self.skip_to_bare() {
-                        return Answer::Silence;
+                        return Resolution::TimedOut;
                     }
                 }
-                None => return Answer::Waiting(asked, deadline),
+                None => return Resolution::Waiting(pending, deadline),
             }
-            self.asked = None;
+            self.pending = None;
         }
     }
 
     fn is_last_try(&self) -> bool {
-        self.tried + 1 >= self.attempts * self.servers.len()
+        self.failed_attempts + 1 >= self.attempts * self.servers.len()
     }
 
-    /// Leaves the search list; says whether there is anything left to ask for.
+    /// Abandons the search list. Returns whether the bare name is still to be queried.
     fn skip_to_bare(&mut self) -> bool {
-        let bare = self.bare.take();
+        let bare_name = self.bare_name.take();
         let left = self.candidates.iter().skip(self.next + 1);
-        match left.zip(self.next + 1..).find(|(name, _)| Some(*name) == bare.as_ref()) {
+        match left.zip(self.next + 1..).find(|(name, _)| Some(*name) == bare_name.as_ref()) {
             Some((_, index)) => {
-                (self.next, self.tried) = (index, 0);
+                (self.next, self.failed_attempts) = (index, 0);
                 self.candidates.truncate(index + 1);
                 true
             }
@@ -142,8 +140,8 @@ impl Resolver {
     }
 }
 
-/// An address that needs no name server: a number, `localhost`, or a line of `/etc/hosts`.
-pub fn local(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
+/// Resolves without a name server: an IP literal, `localhost`, or an entry of `/etc/hosts`.
+pub fn resolve_locally(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
     if let Ok(address) = name.parse() {
         return Some(address);
     }

@@ -1,9 +1,9 @@
-//! `stat`: what is known of a file.
+//! `stat`: prints file metadata.
 
-use super::basics::BIRTH;
+use super::basics::START_UNIX_SECONDS;
 use super::format::WIDTH_MAX;
-use super::ls::{Row, permissions, row};
-use super::{Context, describe};
+use super::ls::{FileInfo, format_mode, lstat};
+use super::{Context, system_info};
 use crate::image::executable::Flavour;
 
 /// Bytes in what `stat` calls a block.
@@ -11,33 +11,33 @@ const SECTOR: u64 = 512;
 
 /// `stat [-c format] file…`
 pub fn stat(context: &mut Context<'_, '_>) -> i32 {
-    let mut words = context.argv[1..].iter();
+    let mut args = context.argv[1..].iter();
     let (mut format, mut files) = (None, Vec::new());
-    while let Some(word) = words.next() {
-        match word.as_str() {
-            "-c" | "--format" => format = words.next().cloned(),
+    while let Some(arg) = args.next() {
+        match arg.as_str() {
+            "-c" | "--format" => format = args.next().cloned(),
             "-L" | "-t" | "-f" => {}
-            word => match word.strip_prefix("--format=").or(word.strip_prefix("-c")) {
+            arg => match arg.strip_prefix("--format=").or(arg.strip_prefix("-c")) {
                 Some(given) => format = Some(given.to_owned()),
-                None => files.push(word.to_owned()),
+                None => files.push(arg.to_owned()),
             },
         }
     }
     if files.is_empty() {
-        context.complain("missing operand");
+        context.print_error("missing operand");
         return 1;
     }
     let mut status = 0;
     for file in files {
         let full = context.path(&file);
-        match context.view().and_then(|view| row(&view, &full, &file)) {
-            Ok(found) => {
-                let text = filled(format.as_deref().unwrap_or(USUAL), &found, context);
-                context.line(&text);
+        match context.view().and_then(|view| lstat(&view, &full, &file)) {
+            Ok(info) => {
+                let text = expand_format(format.as_deref().unwrap_or(DEFAULT_FORMAT), &info, context);
+                context.print_line(&text);
             }
             Err(error) => {
                 let words = if context.flavour == Flavour::Gnu { "cannot statx" } else { "can't stat" };
-                context.complain(&format!("{words} '{file}': {error}"));
+                context.print_error(&format!("{words} '{file}': {error}"));
                 status = 1;
             }
         }
@@ -45,10 +45,10 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
     status
 }
 
-const USUAL: &str = "  File: %N\n  Size: %s\tBlocks: %b IO Block: 4096   %F\nDevice: 0,48\tInode: %i Links: 1\nAccess: (%4a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)\nAccess: %x\nModify: %y\nChange: %z";
+const DEFAULT_FORMAT: &str = "  File: %N\n  Size: %s\tBlocks: %b IO Block: 4096   %F\nDevice: 0,48\tInode: %i Links: 1\nAccess: (%4a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)\nAccess: %x\nModify: %y\nChange: %z";
 
-/// Fills a format; `%5u` is a number in its column.
-fn filled(format: &str, found: &Row, context: &mut Context<'_, '_>) -> String {
+/// Directives may have a width, as in `%5u`.
+fn expand_format(format: &str, info: &FileInfo, context: &mut Context<'_, '_>) -> String {
     let mut out = String::new();
     let mut rest = format;
     while let Some(at) = rest.find('%') {
@@ -57,9 +57,9 @@ fn filled(format: &str, found: &Row, context: &mut Context<'_, '_>) -> String {
         let width = &rest[at + 1..at + 1 + digits];
         let Some(letter) = rest[at + 1 + digits..].chars().next() else { return out + &rest[at..] };
         rest = &rest[at + 1 + digits + letter.len_utf8()..];
-        let text = value(letter, found, context, format == USUAL);
+        let text = directive_value(letter, info, context, format == DEFAULT_FORMAT);
         out += &match width.parse::<usize>() {
-            // The mode has zeros in front there, as `%04a` asks for.
+            // The mode is zero-padded, as with `%04a`.
             Ok(width) if letter == 'a' => format!("{text:0>width$}", width = width.min(WIDTH_MAX)),
             Ok(width) => format!("{text:>width$}", width = width.min(WIDTH_MAX)),
             Err(_) => text,
@@ -68,38 +68,38 @@ fn filled(format: &str, found: &Row, context: &mut Context<'_, '_>) -> String {
     out + rest
 }
 
-fn value(letter: char, found: &Row, context: &mut Context<'_, '_>, is_usual: bool) -> String {
-    let meta = found.meta;
-    let blocks = found.room() / SECTOR;
-    let seconds = BIRTH + i64::try_from(meta.modified.as_secs()).unwrap_or(0);
+fn directive_value(letter: char, info: &FileInfo, context: &mut Context<'_, '_>, is_default_format: bool) -> String {
+    let meta = info.meta;
+    let blocks = info.disk_usage() / SECTOR;
+    let seconds = START_UNIX_SECONDS + i64::try_from(meta.modified.as_secs()).unwrap_or(0);
     match letter {
-        'n' => found.name.clone(),
-        'N' if found.kind == 'l' && is_usual => format!("{}{}", found.name, found.target),
-        'N' if is_usual => found.name.clone(),
-        'N' if found.kind == 'l' => format!("'{}' -> '{}'", found.name, found.target.trim_start_matches(" -> ")),
-        'N' => format!("'{}'", found.name),
-        's' if is_usual => format!("{:<10}", found.size),
-        's' => found.size.to_string(),
-        'b' if is_usual => format!("{blocks:<10}"),
+        'n' => info.name.clone(),
+        'N' if info.kind == 'l' && is_default_format => format!("{}{}", info.name, info.target),
+        'N' if is_default_format => info.name.clone(),
+        'N' if info.kind == 'l' => format!("'{}' -> '{}'", info.name, info.target.trim_start_matches(" -> ")),
+        'N' => format!("'{}'", info.name),
+        's' if is_default_format => format!("{:<10}", info.size),
+        's' => info.size.to_string(),
+        'b' if is_default_format => format!("{blocks:<10}"),
         'b' => blocks.to_string(),
         'B' => SECTOR.to_string(),
         'a' => format!("{:o}", meta.mode),
-        'A' => permissions(found),
-        'f' => format!("{:x}", kind_bits(found.kind) | u32::from(meta.mode)),
-        'F' => kind_name(found).to_owned(),
+        'A' => format_mode(info),
+        'f' => format!("{:x}", kind_bits(info.kind) | u32::from(meta.mode)),
+        'F' => kind_name(info).to_owned(),
         'u' => meta.owner.to_string(),
         'g' => meta.group.to_string(),
         'U' | 'G' => {
             let (number, is_user) = if letter == 'U' { (meta.owner, true) } else { (meta.group, false) };
             let container = context.kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
             let names = container.map(|container| match is_user {
-                true => describe::user_names(container, context.kernel),
-                false => describe::group_names(container, context.kernel),
+                true => system_info::user_names(container, context.kernel),
+                false => system_info::group_names(container, context.kernel),
             });
             names.and_then(|mut names| names.remove(&number)).unwrap_or_else(|| "UNKNOWN".to_owned())
         }
-        'i' if is_usual => format!("{:<10}", inode(&found.name)),
-        'i' => inode(&found.name).to_string(),
+        'i' if is_default_format => format!("{:<10}", inode(&info.name)),
+        'i' => inode(&info.name).to_string(),
         'h' => "1".to_owned(),
         'X' | 'Y' | 'Z' => seconds.to_string(),
         'x' | 'y' | 'z' => {
@@ -113,11 +113,11 @@ fn value(letter: char, found: &Row, context: &mut Context<'_, '_>, is_usual: boo
     }
 }
 
-fn kind_name(found: &Row) -> &'static str {
-    match found.kind {
+fn kind_name(info: &FileInfo) -> &'static str {
+    match info.kind {
         'd' => "directory",
         'l' => "symbolic link",
-        _ if found.size == 0 => "regular empty file",
+        _ if info.size == 0 => "regular empty file",
         _ => "regular file",
     }
 }
@@ -130,7 +130,7 @@ fn kind_bits(kind: char) -> u32 {
     }
 }
 
-/// Files have no numbers in podlab; this one is made of the name, so that it stays the same.
+/// podlab has no inode numbers; a hash of the name gives a stable one.
 fn inode(name: &str) -> u32 {
     name.bytes().fold(2_166_136_261_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619)) % 1_000_000
 }

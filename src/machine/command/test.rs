@@ -2,39 +2,39 @@
 
 use super::Context;
 use crate::fs::path;
-use crate::fs::view::Found;
+use crate::fs::view::NodeRef;
 use crate::image::Dialect;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
-/// `test expression`, `[ expression ]`: 0 when it holds, 1 when not, 2 when it makes no sense.
+/// `test expression`, `[ expression ]`: exits with 0 if true, 1 if false, 2 on an error.
 pub fn test(context: &mut Context<'_, '_>) -> i32 {
     let kind = match (context.shell, context.flavour) {
         (Some(dialect), _) => dialect,
         (None, Flavour::Busybox) => Dialect::Ash,
         (None, Flavour::Gnu) => Dialect::Bash,
     };
-    let mut words: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
-    if context.name() == "[" && words.pop() != Some("]") {
-        context.complain(if kind == Dialect::Bash { "missing `]'" } else { "missing ]" });
+    let mut args: Vec<&str> = context.argv[1..].iter().map(String::as_str).collect();
+    if context.name() == "[" && args.pop() != Some("]") {
+        context.print_error(if kind == Dialect::Bash { "missing `]'" } else { "missing ]" });
         return 2;
     }
-    let mut reader = Reader { words: &words, at: 0, kind, depth: 0, host: context.host, kernel: context.kernel };
-    match reader.whole() {
+    let mut reader = Parser { args: &args, at: 0, kind, depth: 0, host: context.host, kernel: context.kernel };
+    match reader.evaluate() {
         Ok(holds) => i32::from(!holds),
-        Err(problem) => {
-            context.complain(&problem);
+        Err(error) => {
+            context.print_error(&error);
             2
         }
     }
 }
 
-/// Parentheses and `!` may stand so deep.
+/// The maximum nesting depth of parentheses.
 const DEPTH_MAX: usize = 50;
 
-struct Reader<'r, 'm> {
-    words: &'r [&'r str],
+struct Parser<'r, 'm> {
+    args: &'r [&'r str],
     at: usize,
     kind: Dialect,
     depth: usize,
@@ -42,16 +42,16 @@ struct Reader<'r, 'm> {
     kernel: &'r mut Kernel<'m>,
 }
 
-type Answer = Result<bool, String>;
+type EvalResult = Result<bool, String>;
 
-impl Reader<'_, '_> {
+impl Parser<'_, '_> {
     fn peek(&self, ahead: usize) -> Option<&str> {
-        self.words.get(self.at + ahead).copied()
+        self.args.get(self.at + ahead).copied()
     }
 
-    /// All words; few of them mean what POSIX says, whatever they look like.
-    fn whole(&mut self) -> Answer {
-        match self.words {
+    /// Up to three arguments are interpreted by their count, as POSIX specifies, even if they look like operators.
+    fn evaluate(&mut self) -> EvalResult {
+        match self.args {
             [] => return Ok(false),
             [word] => return Ok(!word.is_empty()),
             ["!", word] => return Ok(word.is_empty()),
@@ -70,13 +70,13 @@ impl Reader<'_, '_> {
         let value = self.or()?;
         let Some(next) = self.peek(0) else { return Ok(value) };
         Err(match self.kind {
-            Dialect::Dash => format!("{}: unexpected operator", self.words[self.at.saturating_sub(1)]),
+            Dialect::Dash => format!("{}: unexpected operator", self.args[self.at.saturating_sub(1)]),
             Dialect::Bash => "too many arguments".to_owned(),
             Dialect::Ash => format!("{next}: unknown operand"),
         })
     }
 
-    fn compare(&mut self, left: &str, operator: &str, right: &str) -> Answer {
+    fn compare(&mut self, left: &str, operator: &str, right: &str) -> EvalResult {
         if let "-nt" | "-ot" | "-ef" = operator {
             return Ok(self.compare_files(left, operator, right));
         }
@@ -88,28 +88,28 @@ impl Reader<'_, '_> {
         })
     }
 
-    /// `-nt`, `-ot`: by the time of the last write; a file that is not there is older than any.
+    /// `-nt` and `-ot` compare modification times; `-ef` compares identity.
     fn compare_files(&mut self, left: &str, operator: &str, right: &str) -> bool {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
         let (Some(container), user, cwd) = (process.container, process.user, process.cwd.clone()) else { return false };
         let Some(view) = self.kernel.view(container, user) else { return false };
-        let written = |file: &str| match view.find(&path::absolute(&cwd, file)).ok()? {
-            Found::File(file) => Some(file.meta.modified),
-            Found::Directory(folder) => Some(folder.meta.modified),
-            Found::Link(_) => None,
+        let mtime = |file: &str| match view.find(&path::absolute(&cwd, file)).ok()? {
+            NodeRef::File(file) => Some(file.meta.modified),
+            NodeRef::Directory(folder) => Some(folder.meta.modified),
+            NodeRef::Link(_) => None,
         };
-        // Only bash takes a file that is not there for an old one.
-        if self.kind != Dialect::Bash && (written(left).is_none() || written(right).is_none()) {
+        // Only bash treats a missing file as older than any other.
+        if self.kind != Dialect::Bash && (mtime(left).is_none() || mtime(right).is_none()) {
             return false;
         }
         match operator {
-            "-nt" => written(left) > written(right),
-            "-ot" => written(left) < written(right),
+            "-nt" => mtime(left) > mtime(right),
+            "-ot" => mtime(left) < mtime(right),
             _ => view.resolve(&path::absolute(&cwd, left)) == view.resolve(&path::absolute(&cwd, right)),
         }
     }
 
-    fn or(&mut self) -> Answer {
+    fn or(&mut self) -> EvalResult {
         let mut value = self.and()?;
         while self.peek(0) == Some("-o") {
             self.at += 1;
@@ -118,7 +118,7 @@ impl Reader<'_, '_> {
         Ok(value)
     }
 
-    fn and(&mut self) -> Answer {
+    fn and(&mut self) -> EvalResult {
         let mut value = self.not()?;
         while self.peek(0) == Some("-a") {
             self.at += 1;
@@ -127,7 +127,7 @@ impl Reader<'_, '_> {
         Ok(value)
     }
 
-    fn not(&mut self) -> Answer {
+    fn not(&mut self) -> EvalResult {
         let mut is_negated = false;
         while self.peek(0) == Some("!") && self.peek(1).is_some() && !self.peek(1).is_some_and(is_binary) {
             self.at += 1;
@@ -136,7 +136,7 @@ impl Reader<'_, '_> {
         self.primary().map(|value| value != is_negated)
     }
 
-    fn primary(&mut self) -> Answer {
+    fn primary(&mut self) -> EvalResult {
         let Some(first) = self.peek(0).map(str::to_owned) else {
             return Err(match self.kind {
                 Dialect::Bash => "argument expected".to_owned(),
@@ -181,10 +181,10 @@ fn is_binary(operator: &str) -> bool {
     )
 }
 
-/// A comparison of two texts or numbers.
+/// Compares two strings or integers.
 ///
 /// # Errors
-/// The word that is no number.
+/// The operand that is not an integer.
 pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
     let number = |word: &str| word.trim().parse::<i64>().map_err(|_| word.to_owned());
     Ok(match operator {
@@ -202,42 +202,42 @@ pub fn binary(left: &str, operator: &str, right: &str) -> Result<bool, String> {
     })
 }
 
-/// A question about one text or file; `None` when the operator is unknown.
+/// Evaluates a unary string or file test; `None` if the operator is unknown.
 pub fn unary(operator: &str, operand: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Option<bool> {
     match operator {
         "-n" => return Some(!operand.is_empty()),
         "-z" => return Some(operand.is_empty()),
-        // Nothing in podlab has a terminal.
+        // `-t` is always false.
         "-t" => return Some(false),
         _ => {}
     }
     let process = kernel.sandbox.processes.get(&host)?;
     let (container, user, cwd) = (process.container?, process.user, process.cwd.clone());
     let file = path::absolute(&cwd, operand);
-    // A process is there as long as its folder is: the usual way to wait for one that is no child.
+    // Testing `/proc/PID` is the usual way to wait for a process that is not a child.
     if let Some(pid) = file.strip_prefix("/proc/").filter(|pid| !pid.contains('/') && !pid.is_empty())
         && pid.bytes().all(|byte| byte.is_ascii_digit())
     {
-        return Some(matches!(operator, "-e" | "-d" | "-r" | "-x") && kernel.seen_process(host, pid).is_some());
+        return Some(matches!(operator, "-e" | "-d" | "-r" | "-x") && kernel.proc_process(host, pid).is_some());
     }
     let view = kernel.view(container, user)?;
     if operator == "-L" || operator == "-h" {
         let place = view.resolve_link(&file).ok();
-        return Some(place.is_some_and(|place| matches!(view.at(&place), Some(Found::Link(_)))));
+        return Some(place.is_some_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_)))));
     }
     let found = view.find(&file).ok();
     let meta = match found {
-        Some(Found::File(file)) => Some(file.meta),
-        Some(Found::Directory(directory)) => Some(directory.meta),
+        Some(NodeRef::File(file)) => Some(file.meta),
+        Some(NodeRef::Directory(directory)) => Some(directory.meta),
         _ => None,
     };
-    let may = |bit| meta.is_some_and(|meta| view.may(meta, bit));
+    let may = |bit| meta.is_some_and(|meta| view.has_permission(meta, bit));
     Some(match operator {
         "-e" => found.is_some(),
-        "-f" => matches!(found, Some(Found::File(_))),
-        "-d" => matches!(found, Some(Found::Directory(_))),
+        "-f" => matches!(found, Some(NodeRef::File(_))),
+        "-d" => matches!(found, Some(NodeRef::Directory(_))),
         "-s" => match found {
-            Some(Found::File(file)) => !file.is_empty(),
+            Some(NodeRef::File(file)) => !file.is_empty(),
             found => found.is_some(),
         },
         "-r" => may(4),

@@ -1,4 +1,4 @@
-//! Tools in containers: files and volumes, and the network with a hand-made outside.
+//! Tests of tools in containers: files, volumes, and networking against a fake cluster network.
 
 use crate::cri::*;
 use crate::runtime::tests::Bench;
@@ -28,28 +28,28 @@ pub(super) fn exec(bench: &mut Bench, id: ContainerId, argv: &[&str]) -> String 
     let exec = bench.machine.exec(bench.now, id, ExecConfig { argv, ..Default::default() }, CauseId::NONE);
     for _ in 0..20 {
         bench.seconds(1);
-        answer(bench);
+        respond_to_requests(bench);
     }
     let of_exec = |event: &MachineEvent| match &event.what {
-        Happening::ExecFinished { exec: found, output, exit_code, .. } if *found == exec => {
+        MachineEventKind::ExecFinished { exec: found, output, exit_code, .. } if *found == exec => {
             Some(format!("{}[exit {exit_code}]", String::from_utf8_lossy(output)))
         }
         _ => None,
     };
-    bench.told.iter().find_map(of_exec).unwrap_or_else(|| "never ended".to_owned())
+    bench.events.iter().find_map(of_exec).unwrap_or_else(|| "never ended".to_owned())
 }
 
-/// The outside: one Service `web` on port 80 whose path `/missing` is 404, one refused, and nothing else.
-fn answer(bench: &mut Bench) {
-    let asked: Vec<(OutgoingId, Outgoing)> = bench
-        .told
+/// The fake network: one Service `web` on port 80 whose path `/missing` is 404. Other ports refuse connections.
+fn respond_to_requests(bench: &mut Bench) {
+    let requests: Vec<(OutgoingId, Outgoing)> = bench
+        .events
         .iter()
         .filter_map(|event| match &event.what {
-            Happening::Outgoing { request, what, .. } => Some((*request, what.clone())),
+            MachineEventKind::Outgoing { request, what, .. } => Some((*request, what.clone())),
             _ => None,
         })
         .collect();
-    for (request, what) in asked {
+    for (request, what) in requests {
         let result = match what {
             Outgoing::Dns { name, .. } if name == "web.default.svc.cluster.local" => {
                 let data = DnsData::Address([10, 96, 12, 34].into());
@@ -68,12 +68,12 @@ fn answer(bench: &mut Bench) {
             Outgoing::Echo { .. } => continue,
             _ => OutgoingResult::Refused,
         };
-        bench.machine.answer_outgoing(bench.now, request, result);
+        bench.machine.complete_outgoing(bench.now, request, result);
     }
 }
 
 #[test]
-fn network_tools_speak_as_recorded() {
+fn network_tool_output_matches_recordings() {
     let mut bench = Bench::new();
     let sandbox = bench.sandbox(pod());
     let id = bench.start_in(sandbox, config("busybox", &["sleep", "1000"]));
@@ -172,7 +172,7 @@ fn volumes_outlive_containers_and_their_own_files_do_not() {
 }
 
 #[test]
-fn a_machine_without_memory_kills_whoever_weighs_most() {
+fn system_oom_kills_the_highest_oom_score() {
     let mut bench = Bench::new();
     let hog = |to: &str, oom_score_adj| ContainerConfig {
         env: vec![("TO".into(), to.into()), ("OVER".into(), "10s".into())],
@@ -184,5 +184,5 @@ fn a_machine_without_memory_kills_whoever_weighs_most() {
     bench.seconds(20);
     assert_eq!(bench.machine.container_status(cheap).unwrap().exit.unwrap().reason, ExitReason::OomKilled);
     assert!(bench.machine.container_status(precious).unwrap().exit.is_none());
-    assert!(bench.told.iter().any(|event| matches!(event.what, Happening::SystemOom { .. })));
+    assert!(bench.events.iter().any(|event| matches!(event.what, MachineEventKind::SystemOom { .. })));
 }

@@ -1,6 +1,6 @@
-//! What a server shows of itself over TLS, before anything is asked of it.
+//! Parsing and verification of TLS server certificates.
 //!
-//! **Not modelled.** Signatures: whoever a certificate names as its issuer is taken to have signed it.
+//! **Not modelled.** Signatures: the named issuer is assumed to have signed the certificate.
 
 use std::net::IpAddr;
 
@@ -10,43 +10,37 @@ use x509_parser::pem::Pem;
 use podlab_engine::SimTime;
 use podlab_model::time::timestamp;
 
-/// A certificate.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Certificate {
-    /// Whose it is, as OpenSSL writes it: `CN=shop.example`.
+    /// In OpenSSL's format: `CN=shop.example`.
     pub subject: String,
-    /// Who has signed it.
     pub issuer: String,
-    /// The names and addresses that it is good for.
+    /// Subject alternative names: DNS names and IP addresses.
     pub names: Vec<String>,
-    /// From when to when it is good, in seconds since 1970.
+    /// `notBefore` and `notAfter`, in Unix seconds.
     pub valid: (i64, i64),
 }
 
-/// What is wrong with a certificate, in the words of OpenSSL.
+/// Why verification fails, following OpenSSL's errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mistrust {
-    /// It has signed itself, and nobody has vouched for it.
+pub enum VerifyError {
+    /// Self-signed and not trusted.
     SelfSigned,
-    /// Nobody knows who has signed it.
     UnknownIssuer,
-    /// Its time is over.
     Expired,
-    /// Its time has not come yet.
     NotYetValid,
-    /// It is good for other names.
-    OtherName,
+    HostnameMismatch,
 }
 
 impl Certificate {
     /// All certificates of a file, the server's own first.
     #[must_use]
-    pub fn read_all(pem: &[u8]) -> Vec<Self> {
+    pub fn parse_chain(pem: &[u8]) -> Vec<Self> {
         let blocks = Pem::iter_from_buffer(pem).flatten().filter(|block| block.label == "CERTIFICATE");
-        blocks.filter_map(|block| Self::read(&block)).collect()
+        blocks.filter_map(|block| Self::parse(&block)).collect()
     }
 
-    fn read(block: &Pem) -> Option<Self> {
+    fn parse(block: &Pem) -> Option<Self> {
         let parsed = block.parse_x509().ok()?;
         let named = parsed.subject_alternative_name().ok().flatten();
         let named = named.iter().flat_map(|extension| &extension.value.general_names);
@@ -67,25 +61,27 @@ impl Certificate {
         })
     }
 
-    /// Whether it is good for a host: by its very name, or by a wildcard for the first label. Source: RFC 6125, 6.4.3.
+    /// Matches exactly, or by a wildcard for the first label. Source: RFC 6125, 6.4.3.
     #[must_use]
-    pub fn is_for(&self, host: &str) -> bool {
+    pub fn matches_host(&self, host: &str) -> bool {
         let host = host.trim_end_matches('.').to_ascii_lowercase();
-        let behind = host.split_once('.').map(|(_, rest)| rest);
-        self.names.iter().any(|name| *name == host || behind.is_some() && name.strip_prefix("*.") == behind)
+        let parent_domain = host.split_once('.').map(|(_, rest)| rest);
+        self.names
+            .iter()
+            .any(|name| *name == host || parent_domain.is_some() && name.strip_prefix("*.") == parent_domain)
     }
 
-    /// What a client that trusts only these issuers has against it; `None` when nothing.
+    /// Verifies the certificate for `host` against the `trusted` issuers; `None` if it is valid.
     #[must_use]
-    pub fn mistrust(&self, host: &str, trusted: &[Self], now: SimTime) -> Option<Mistrust> {
+    pub fn verify_error(&self, host: &str, trusted: &[Self], now: SimTime) -> Option<VerifyError> {
         let now = timestamp(now).as_second();
         let is_known = trusted.iter().any(|one| one == self || one.subject == self.issuer);
         match (is_known, self.valid) {
-            (false, _) if self.subject == self.issuer => Some(Mistrust::SelfSigned),
-            (false, _) => Some(Mistrust::UnknownIssuer),
-            (true, (_, until)) if until < now => Some(Mistrust::Expired),
-            (true, (from, _)) if now < from => Some(Mistrust::NotYetValid),
-            _ => (!self.is_for(host)).then_some(Mistrust::OtherName),
+            (false, _) if self.subject == self.issuer => Some(VerifyError::SelfSigned),
+            (false, _) => Some(VerifyError::UnknownIssuer),
+            (true, (_, until)) if until < now => Some(VerifyError::Expired),
+            (true, (from, _)) if now < from => Some(VerifyError::NotYetValid),
+            _ => (!self.matches_host(host)).then_some(VerifyError::HostnameMismatch),
         }
     }
 }
@@ -94,22 +90,22 @@ impl Certificate {
 mod tests {
     use super::*;
 
-    fn of(subject: &str, issuer: &str) -> Certificate {
+    fn certificate(subject: &str, issuer: &str) -> Certificate {
         let names = vec!["shop.example".to_owned(), "*.shop.example".to_owned()];
         Certificate { subject: subject.into(), issuer: issuer.into(), names, valid: (0, 4_000_000_000) }
     }
 
     #[test]
-    fn a_client_believes_whom_it_knows_for_the_names_they_vouch_for() {
-        let (own, ca) = (of("CN=shop.example", "CN=ca"), of("CN=ca", "CN=ca"));
+    fn verification_checks_issuer_host_and_expiry() {
+        let (leaf, ca) = (certificate("CN=shop.example", "CN=ca"), certificate("CN=ca", "CN=ca"));
         let now = SimTime::ZERO;
-        assert_eq!(own.mistrust("shop.example", &[], now), Some(Mistrust::UnknownIssuer));
-        assert_eq!(ca.mistrust("shop.example", &[], now), Some(Mistrust::SelfSigned));
+        assert_eq!(leaf.verify_error("shop.example", &[], now), Some(VerifyError::UnknownIssuer));
+        assert_eq!(ca.verify_error("shop.example", &[], now), Some(VerifyError::SelfSigned));
         let trusted = [ca];
-        assert_eq!(own.mistrust("shop.example", &trusted, now), None);
-        assert_eq!(own.mistrust("pay.shop.example", &trusted, now), None);
-        assert_eq!(own.mistrust("a.pay.shop.example", &trusted, now), Some(Mistrust::OtherName));
-        let old = Certificate { valid: (0, 1_000_000_000), ..own };
-        assert_eq!(old.mistrust("shop.example", &trusted, now), Some(Mistrust::Expired));
+        assert_eq!(leaf.verify_error("shop.example", &trusted, now), None);
+        assert_eq!(leaf.verify_error("pay.shop.example", &trusted, now), None);
+        assert_eq!(leaf.verify_error("a.pay.shop.example", &trusted, now), Some(VerifyError::HostnameMismatch));
+        let old = Certificate { valid: (0, 1_000_000_000), ..leaf };
+        assert_eq!(old.verify_error("shop.example", &trusted, now), Some(VerifyError::Expired));
     }
 }

@@ -1,4 +1,4 @@
-//! What containers are made from, and what is known of them.
+//! CRI container types: configuration, status, logs, exec and resource usage.
 
 use std::sync::Arc;
 
@@ -6,7 +6,6 @@ use super::id::{ContainerId, SandboxId, VolumeHandle};
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
-/// What a container is made from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ContainerConfig {
     /// Its name in the Pod.
@@ -19,59 +18,56 @@ pub struct ContainerConfig {
     pub command: Vec<String>,
     /// Replaces the image's arguments.
     pub args: Vec<String>,
-    /// Variables, over those of the image; the last one of a name wins.
+    /// Overrides the image's environment; for duplicate names the last wins.
     pub env: Vec<(String, String)>,
-    /// Where the process starts; the image's own when `None`.
+    /// Defaults to the image's working directory.
     pub working_dir: Option<String>,
     /// The numeric user; the image's own when `None`.
     pub user: Option<u32>,
     /// The numeric group; that of the user when `None`.
     pub group: Option<u32>,
-    /// Further groups.
+    /// Supplementary groups.
     pub groups: Vec<u32>,
-    /// The processors that it has for itself, by number; none: those that all share.
+    /// Exclusive CPU numbers; empty means the shared pool.
     pub cpus: Vec<u32>,
-    /// What is mounted where.
     pub mounts: Vec<Mount>,
     /// Memory limit in bytes.
     pub memory_limit: Option<u64>,
-    /// CPU limit in thousandths of a processor.
+    /// CPU limit in millicores.
     pub cpu_limit_milli: Option<u64>,
-    /// CPU request in thousandths: its share when the machine is busy.
+    /// CPU request in millicores: the container's share under contention.
     pub cpu_request_milli: u64,
-    /// Who dies first when the machine itself runs out of memory; −1000..=1000.
+    /// −1000..=1000; higher values are killed first when the machine runs out of memory.
     pub oom_score_adj: i32,
     /// `readOnlyRootFilesystem`.
     pub read_only_root: bool,
-    /// `stdin: true`: what people who attach type reaches the first process.
+    /// `stdin: true`: input from attached clients reaches the main process.
     pub stdin: bool,
-    /// `stdinOnce: true`: the first of them who goes takes the input along.
+    /// `stdinOnce: true`: stdin closes when the first attached client disconnects.
     pub stdin_once: bool,
     /// `tty: true`: the first process has a terminal.
     pub tty: bool,
-    /// The container whose processes it sees, for a container that looks into another one.
+    /// For a debug container: the container whose PID namespace it joins.
     pub target: Option<ContainerId>,
-    /// Where the process may leave its last words; `/dev/termination-log` when `None`.
+    /// Defaults to `/dev/termination-log`.
     pub termination_message_path: Option<String>,
 }
 
-/// The bounds of a container that may change while it runs.
+/// The container resources that can be resized in place.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Cgroup {
     /// Memory limit in bytes.
     pub memory_limit: Option<u64>,
-    /// CPU limit in thousandths of a processor.
+    /// CPU limit in millicores.
     pub cpu_limit_milli: Option<u64>,
-    /// CPU request in thousandths: its share when the machine is busy.
+    /// CPU request in millicores: the container's share under contention.
     pub cpu_request_milli: u64,
 }
 
-/// One mount of a container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
-    /// Where in the container.
+    /// The mount point in the container.
     pub path: String,
-    /// What.
     pub source: MountSource,
     /// A folder or file below the source; empty for all of it.
     pub sub_path: String,
@@ -79,7 +75,6 @@ pub struct Mount {
     pub read_only: bool,
 }
 
-/// What is mounted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MountSource {
     /// A volume known to the machine.
@@ -88,7 +83,7 @@ pub enum MountSource {
     HostPath(String),
 }
 
-/// How a volume that the machine itself makes behaves.
+/// Options of a volume that the machine creates itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VolumeOptions {
     /// Bytes after which writes fail with `No space left on device`.
@@ -97,14 +92,10 @@ pub struct VolumeOptions {
     pub in_memory: bool,
 }
 
-/// The life of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ContainerState {
-    /// Made, not started.
     Created,
-    /// Its first process lives.
     Running,
-    /// Its first process has ended.
     Exited,
 }
 
@@ -115,7 +106,6 @@ pub enum ExitReason {
     Completed,
     /// Any other exit code.
     Error,
-    /// Killed by the kernel for its memory.
     OomKilled,
     /// Never started; exit code 128.
     StartError,
@@ -124,7 +114,7 @@ pub enum ExitReason {
 }
 
 impl ExitReason {
-    /// The word in `terminated.reason`.
+    /// The value of `terminated.reason`.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -144,22 +134,17 @@ pub struct Exit {
     pub code: i32,
     /// The signal that killed the first process.
     pub signal: Option<Signal>,
-    /// Why.
     pub reason: ExitReason,
-    /// The runtime's own words (StartError); empty otherwise.
+    /// The runtime's error message for `StartError`; empty otherwise.
     pub message: Arc<str>,
-    /// When.
     pub at: SimTime,
-    /// What brought it about: the signal's sender, the request, the passing of time.
+    /// The cause of the signal, request or timer that led to the exit.
     pub cause: CauseId,
 }
 
-/// What the runtime knows of one container.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ContainerStatus {
-    /// Its id.
     pub id: ContainerId,
-    /// Where it lives.
     pub sandbox: SandboxId,
     /// Its name in the Pod.
     pub name: Arc<str>,
@@ -173,31 +158,22 @@ pub struct ContainerStatus {
     pub image_digest: Arc<str>,
     /// `STOPSIGNAL` of the image.
     pub stop_signal: Signal,
-    /// Where it is in its life.
     pub state: ContainerState,
-    /// When it was made.
     pub created_at: SimTime,
-    /// When its first process began.
     pub started_at: Option<SimTime>,
-    /// How it ended.
     pub exit: Option<Exit>,
 }
 
-/// Where a line was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogStream {
-    /// Standard output.
     Stdout,
-    /// Standard error.
     Stderr,
 }
 
-/// One line of a container's log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
     /// When it was complete.
     pub at: SimTime,
-    /// Where it was written.
     pub stream: LogStream,
     /// Without the line end.
     pub text: Arc<str>,
@@ -208,33 +184,30 @@ pub struct LogLine {
 pub struct ExecConfig {
     /// The command and its arguments.
     pub argv: Vec<String>,
-    /// What it reads; the end follows at once, unless it is `live`.
+    /// Input, followed at once by EOF unless `live` is set.
     pub stdin: Vec<u8>,
-    /// What it writes is told at once, what it reads comes later.
-    pub live: Option<Live>,
+    /// If set, output is streamed and input may arrive later.
+    pub live: Option<StreamOptions>,
     /// Killed after this long.
     pub timeout: Option<SimDuration>,
 }
 
-/// How a person is connected with a command.
+/// Options of a streaming exec (`-i`, `-t`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Live {
-    /// What the person types reaches it; without, it reads nothing.
+pub struct StreamOptions {
     pub stdin: bool,
-    /// It has a terminal.
     pub tty: bool,
 }
 
 /// What a container or a machine uses at this moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Usage {
-    /// Thousandths of a processor.
+    /// In millicores.
     pub cpu_milli: u64,
     /// Bytes of memory (working set).
     pub memory_bytes: u64,
     /// Bytes of writable layer and logs; for a machine also images and node-local volumes.
     pub disk_bytes: u64,
-    /// How many processes.
     pub processes: u64,
 }
 
@@ -243,15 +216,13 @@ pub struct Usage {
 pub struct ProcessInfo {
     /// Its PID in its namespace.
     pub pid: u32,
-    /// Its parent's.
+    /// The parent's PID.
     pub parent: u32,
-    /// Which container it belongs to.
     pub container: Option<ContainerId>,
     /// The command with its arguments.
     pub command: Arc<str>,
-    /// Whether it has ended and waits to be collected.
     pub is_zombie: bool,
-    /// Since when.
+    /// Start time.
     pub since: SimTime,
     /// Signals it has a handler for.
     pub handles: Vec<Signal>,

@@ -1,6 +1,5 @@
-//! Why a call of the runtime failed, in containerd's words.
+//! Container runtime errors, with containerd's messages.
 
-/// Why a call of the runtime failed; prints as containerd words it.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RuntimeError {
     /// There is no such sandbox, container, image.
@@ -27,7 +26,7 @@ pub enum RuntimeError {
     /// The image is not on the machine.
     #[error("failed to get image from containerd \"{0}\": image not found")]
     ImageMissing(String),
-    /// The image asks for nothing to run, and neither does the Pod.
+    /// Neither the image nor the Pod specifies a command.
     #[error("failed to generate container spec: no command specified")]
     NoCommand,
     /// A mount cannot be made.
@@ -35,12 +34,7 @@ pub enum RuntimeError {
     Mount(String),
     /// The image's name cannot be read: `invalid reference format`.
     #[error("couldn't parse image name \"{image}\": {reason}")]
-    InvalidImageName {
-        /// The name.
-        image: String,
-        /// Why not.
-        reason: String,
-    },
+    InvalidImageName { image: String, reason: String },
     /// The machine is off.
     #[error(
         "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused\""

@@ -1,4 +1,4 @@
-//! Ids of what the runtime made: 64 hexadecimal digits to people, numbers inside.
+//! Runtime ids: `u64`s that display as 64 hexadecimal digits.
 
 use std::fmt;
 use std::sync::Arc;
@@ -65,7 +65,6 @@ fn hexadecimal(number: u64) -> String {
 pub struct VolumeHandle(pub Arc<str>);
 
 impl VolumeHandle {
-    /// The volume called `name`.
     #[must_use]
     pub fn new(name: &str) -> Self {
         Self(name.into())

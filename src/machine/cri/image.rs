@@ -1,11 +1,10 @@
-//! Images as the kubelet hears of them, and the registries they come from.
+//! CRI image types: image metadata, registry state and pull credentials.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::signal::Signal;
 
-/// What is known about an image on the machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImageInfo {
     /// `sha256:…`, the id of the configuration.
@@ -22,7 +21,6 @@ pub struct ImageInfo {
     pub stop_signal: Signal,
 }
 
-/// How a registry behaves.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RegistryState {
     /// Answers at full speed.
@@ -32,23 +30,21 @@ pub enum RegistryState {
     Down,
     /// Does not answer: pulls fail after a timeout.
     TimesOut,
-    /// Answers at a hundredth of the speed, given in parts of a hundred.
+    /// Serves at this percentage of full speed.
     Slow(u64),
     /// Refuses with HTTP 429.
     RateLimited,
-    /// Lets nobody in who shows no login for it.
+    /// Requires credentials.
     Private,
 }
 
 /// Names of registries (`docker.io`, `registry.k8s.io`) and how they behave; absent ones are reachable.
 pub type Registries = BTreeMap<Arc<str>, RegistryState>;
 
-/// What a pull may show to a registry.
+/// A registry login for image pulls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Credentials {
-    /// The registry they are for.
     pub registry: Arc<str>,
-    /// The user.
     pub username: Arc<str>,
     /// The password or token.
     pub password: Arc<str>,

@@ -1,25 +1,25 @@
-//! The container runtime interface: what the kubelet asks of its machine, and what the machine tells back.
+//! Request, response and event types of the container runtime interface (CRI).
 //!
-//! Models the CRI (`k8s.io/cri-api/pkg/apis/runtime/v1`) as containerd answers it. The calls themselves are methods of
-//! [`Machine`](super::Machine); this folder holds their words. Calls take effect at once; what takes time comes back later
-//! as a [`MachineEvent`]. Every call that can change a process carries a cause, and events carry it back.
+//! Models `k8s.io/cri-api/pkg/apis/runtime/v1` as containerd implements it. The calls are methods of
+//! [`Machine`](super::Machine). They take effect at once; slow operations complete later with a [`MachineEvent`]. Every call
+//! that can affect a process takes a cause, which the resulting events carry.
 
 pub mod certificate;
 pub mod container;
 pub mod error;
 pub mod event;
-pub mod fate;
 pub mod id;
 pub mod image;
 pub mod sandbox;
+pub mod signal_outcome;
 pub mod socket;
 
 pub use certificate::*;
 pub use container::*;
 pub use error::*;
 pub use event::*;
-pub use fate::*;
 pub use id::*;
 pub use image::*;
 pub use sandbox::*;
+pub use signal_outcome::*;
 pub use socket::*;

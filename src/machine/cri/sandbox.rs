@@ -1,24 +1,22 @@
-//! What machines and sandboxes are made from.
+//! Configuration of machines, Pod sandboxes and their DNS resolver.
 
 use std::net::IpAddr;
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
 
-/// How large the computer is.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MachineConfig {
     /// Its host name; also separates its ids from those of other machines.
     pub name: Arc<str>,
-    /// Processors, in thousandths.
+    /// In millicores.
     pub cpu_milli: u64,
-    /// Memory in bytes.
     pub memory_bytes: u64,
     /// The disk that holds images, writable layers, logs and node-local volumes, in bytes.
     pub disk_bytes: u64,
-    /// What a pull gets from the network, in bytes per second.
+    /// Download bandwidth for image pulls.
     pub pull_bytes_per_second: u64,
-    /// Real pulls of one image at a time, as the kubelet's `serializeImagePulls` (default true) asks for.
+    /// Pull one image at a time: the kubelet's `serializeImagePulls` (default true).
     pub serialize_pulls: bool,
 }
 
@@ -37,7 +35,6 @@ impl MachineConfig {
     }
 }
 
-/// What a sandbox is made from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SandboxConfig {
     /// Namespace of the Pod.
@@ -48,7 +45,7 @@ pub struct SandboxConfig {
     pub uid: Arc<str>,
     /// What `hostname` prints.
     pub hostname: Arc<str>,
-    /// The domain of a Pod that says `subdomain`; empty for others.
+    /// Empty unless the Pod sets `subdomain`.
     pub domain: Arc<str>,
     /// The Pod's address; `None` until the network gave one, see [`Machine::set_sandbox_ip`](crate::Machine::set_sandbox_ip).
     pub ip: Option<IpAddr>,
@@ -56,7 +53,7 @@ pub struct SandboxConfig {
     pub host_network: bool,
     /// `shareProcessNamespace`: the pause process is PID 1 of all containers.
     pub share_processes: bool,
-    /// `hostPID`: its processes are among those of the machine, and see them.
+    /// `hostPID`: the Pod shares the machine's PID namespace.
     pub host_pid: bool,
     /// How many processes it may have (`podPidsLimit`).
     pub pids_limit: Option<u64>,
@@ -66,14 +63,13 @@ pub struct SandboxConfig {
     pub host_aliases: Vec<(String, Vec<String>)>,
 }
 
-/// How long a question waits for its answer, and how often each server is asked. Source: resolv.conf(5), `timeout` and `attempts`.
-const TIMEOUT: u64 = 5;
-const ATTEMPTS: u64 = 2;
+/// Source: resolv.conf(5), `timeout` and `attempts`.
+const DEFAULT_TIMEOUT_SECS: u64 = 5;
+const DEFAULT_ATTEMPTS: u64 = 2;
 
 /// `/etc/resolv.conf`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DnsConfig {
-    /// Whom to ask.
     pub nameservers: Vec<IpAddr>,
     /// What is appended to names with fewer than `ndots` dots.
     pub searches: Vec<String>,
@@ -82,28 +78,28 @@ pub struct DnsConfig {
 }
 
 impl DnsConfig {
-    /// What a resolver tries for a name, in its order. Source: resolv.conf(5), `search` and `ndots`.
+    /// The names that a resolver tries for `host`, in order. Source: resolv.conf(5), `search` and `ndots`.
     #[must_use]
-    pub fn names(&self, host: &str) -> Vec<String> {
+    pub fn search_names(&self, host: &str) -> Vec<String> {
         if let Some(full) = host.strip_suffix('.') {
             return vec![full.to_owned()];
         }
         let mut names: Vec<String> = self.searches.iter().map(|domain| format!("{host}.{domain}")).collect();
-        let has_enough = host.matches('.').count() as u64 >= self.option("ndots").unwrap_or(1);
-        names.insert(if has_enough { 0 } else { names.len() }, host.to_owned());
+        let has_enough_dots = host.matches('.').count() as u64 >= self.option("ndots").unwrap_or(1);
+        names.insert(if has_enough_dots { 0 } else { names.len() }, host.to_owned());
         names
     }
 
-    /// How long a question waits for its answer.
+    /// Timeout per query.
     #[must_use]
     pub fn timeout(&self) -> SimDuration {
-        SimDuration::from_secs(self.option("timeout").unwrap_or(TIMEOUT).clamp(1, 30))
+        SimDuration::from_secs(self.option("timeout").unwrap_or(DEFAULT_TIMEOUT_SECS).clamp(1, 30))
     }
 
-    /// How often each server is asked.
+    /// Attempts per server.
     #[must_use]
     pub fn attempts(&self) -> u64 {
-        self.option("attempts").unwrap_or(ATTEMPTS).clamp(1, 5)
+        self.option("attempts").unwrap_or(DEFAULT_ATTEMPTS).clamp(1, 5)
     }
 
     fn option(&self, name: &str) -> Option<u64> {

@@ -10,7 +10,6 @@ use podlab_engine::SimTime;
 /// An HTTP request into a sandbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HttpRequest {
-    /// The port.
     pub port: u16,
     /// `GET`, `POST`…; or the protocol of a server that speaks something else, with its bytes in the body.
     pub method: Arc<str>,
@@ -18,13 +17,12 @@ pub struct HttpRequest {
     pub path: Arc<str>,
     /// Names (any case) and values.
     pub headers: Vec<(String, String)>,
-    /// What is sent along.
     pub body: Vec<u8>,
-    /// Who asks.
+    /// The client's address.
     pub from: Option<IpAddr>,
-    /// For how many requests it stands; more than 1 where there are too many to be sent one by one.
+    /// How many requests this one represents; more than 1 when traffic is too heavy to simulate individually.
     pub weight: u32,
-    /// Over TLS: whom the client wants to talk to (SNI). Absent where it speaks plainly.
+    /// The TLS server name (SNI); `None` for plain text.
     pub tls: Option<Arc<str>>,
 }
 
@@ -48,36 +46,32 @@ impl HttpRequest {
 impl HttpRequest {
     /// Bytes for a server that speaks another protocol.
     #[must_use]
-    pub fn of_protocol(port: u16, protocol: &str, bytes: Vec<u8>) -> Self {
+    pub fn with_protocol(port: u16, protocol: &str, bytes: Vec<u8>) -> Self {
         Self { method: protocol.into(), body: bytes, ..Self::get(port, "") }
     }
 }
 
-/// What a server said.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HttpResponse {
     /// 200, 404…
     pub status: u16,
-    /// Names and values.
     pub headers: Vec<(String, String)>,
-    /// The body.
     pub body: Arc<[u8]>,
-    /// What the server has shown of itself, over TLS.
+    /// The server's certificate, if TLS was used.
     pub certificate: Option<Arc<Certificate>>,
 }
 
 impl HttpResponse {
-    /// An answer without TLS.
+    /// A response without TLS.
     #[must_use]
     pub fn plain(status: u16, headers: Vec<(String, String)>, body: Arc<[u8]>) -> Self {
         Self { status, headers, body, certificate: None }
     }
 }
 
-/// How a connection from outside fared.
+/// The result of an inbound connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SocketOutcome {
-    /// An answer came.
     Answered(HttpResponse),
     /// A TCP connection was accepted.
     Connected,
@@ -89,66 +83,55 @@ pub enum SocketOutcome {
     Unreachable,
 }
 
-/// A connection that waits for its answer.
+/// An inbound connection that is waiting for its response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Connection {
-    /// Its id.
     pub socket: SocketId,
     /// The port it came in on.
     pub port: u16,
-    /// What was asked; empty for a bare TCP connection.
+    /// The request path; empty for a bare TCP connection.
     pub path: Arc<str>,
-    /// Since when.
     pub since: SimTime,
-    /// Who asks.
+    /// The client's address.
     pub from: Option<IpAddr>,
 }
 
 /// A request of a process to the world outside its sandbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outgoing {
-    /// A question to a name server; the search list has been applied already.
+    /// A DNS query; the search list has already been applied.
     Dns {
-        /// Whom it asks.
         server: IpAddr,
         /// The full name, without the last dot.
         name: String,
-        /// What is asked for.
         record: RecordType,
-        /// The port from which it asks, if it keeps to one.
+        /// The source port, if the client uses a fixed one.
         port: Option<u16>,
     },
     /// An HTTP request over a connection of its own.
     Http {
-        /// Where to.
         to: SocketAddr,
         /// The request; `from` is not set.
         request: HttpRequest,
     },
-    /// A TCP connection that is closed as soon as it stands.
-    Tcp {
-        /// Where to.
-        to: SocketAddr,
-    },
+    /// A TCP connection that is closed as soon as it is established.
+    Tcp { to: SocketAddr },
     /// An echo request of ICMP.
-    Echo {
-        /// Where to.
-        to: IpAddr,
-    },
-    /// No request at all: a look at the connections that the kernel keeps in mind.
+    Echo { to: IpAddr },
+    /// Reads the conntrack table; sends no packet.
     Conntrack,
 }
 
 /// The table of connections (`nf_conntrack`) of a network namespace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConntrackTable {
-    /// How many it has.
+    /// Number of entries.
     pub count: u32,
-    /// How many packets were dropped since another one of the same socket had taken their place.
+    /// Packets dropped because another packet of the same socket won the race to insert its entry.
     pub insert_failed: u64,
-    /// How many were dropped, for this or for want of room.
+    /// Packets dropped because the insert failed or the table was full.
     pub drop: u64,
-    /// When the kernel has complained in its log that there is no room.
+    /// When the kernel logged that the table was full.
     pub full_at: Vec<SimTime>,
 }
 
@@ -166,7 +149,6 @@ pub enum RecordType {
 }
 
 impl RecordType {
-    /// As questions write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -181,13 +163,10 @@ impl RecordType {
 /// One record of a DNS answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DnsRecord {
-    /// The name it belongs to.
     pub name: String,
-    /// What it says.
     pub data: DnsData,
 }
 
-/// The contents of a record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DnsData {
     /// `A` or `AAAA`.
@@ -200,7 +179,7 @@ pub enum DnsData {
     Pointer(String),
 }
 
-/// How a question to a name server was answered.
+/// A DNS response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DnsOutcome {
     /// `NOERROR`, perhaps with no records.
@@ -211,7 +190,6 @@ pub enum DnsOutcome {
     ServerFailure,
 }
 
-/// How a request to the outside fared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OutgoingResult {
     /// The answer to [`Outgoing::Dns`].
@@ -223,7 +201,7 @@ pub enum OutgoingResult {
         /// How many routers it went through.
         routers: u8,
     },
-    /// The connection of [`Outgoing::Tcp`] stands.
+    /// The connection of [`Outgoing::Tcp`] was established.
     Connected,
     /// The answer to [`Outgoing::Conntrack`].
     Conntrack(ConntrackTable),
@@ -233,13 +211,13 @@ pub enum OutgoingResult {
     Reset,
     /// `No route to host`.
     NoRoute,
-    // A request that nobody answers is not answered: the process's own timeout ends it.
+    // There is no timeout variant: an unanswered request ends by the process's own timeout.
 }
 
-/// The address that a program takes out of an answer about a name: that of the very name, or of another to which aliases lead from it.
-/// What speaks of anybody else is passed over. Source: glibc, `resolv/nss_dns/dns-host.c`, `getanswer_r`.
+/// The address of `name` in a DNS response, following CNAMEs. Records for other names are skipped. Source: glibc,
+/// `resolv/nss_dns/dns-host.c`, `getanswer_r`.
 #[must_use]
-pub fn address_of(name: &str, records: &[DnsRecord]) -> Option<IpAddr> {
+pub fn resolved_address(name: &str, records: &[DnsRecord]) -> Option<IpAddr> {
     let mut wanted = name;
     for record in records.iter() {
         match &record.data {

@@ -1,140 +1,122 @@
-//! What `etcdctl` and a member of etcd say to each other: the content of etcd's gRPC calls, written as JSON.
+//! Messages between `etcdctl` and an etcd member: the content of etcd's gRPC calls, encoded as JSON.
 //!
-//! The members are no programs of a machine but those of the cluster itself, which answers in their place.
+//! Members are not programs on a machine; the cluster simulation responds on their behalf.
 
 use serde::{Deserialize, Serialize};
 
-/// The protocol, as requests name it.
+/// The protocol name used in requests.
 pub const PROTOCOL: &str = "etcd";
-/// Where members listen to clients.
+/// The client port.
 pub const PORT: u16 = 2_379;
 
-/// What a client asks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Asked {
-    /// Without one a member hangs up, as its `--client-cert-auth` wants it.
+pub struct EtcdRequest {
+    /// Without a client certificate the member closes the connection (`--client-cert-auth`).
     pub has_certificate: bool,
-    /// The question.
     pub call: Call,
 }
 
-/// A question.
+/// A gRPC method with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Call {
-    /// How a member is.
+    /// `etcdctl endpoint status`
     Status,
-    /// Who belongs to the group.
+    /// `etcdctl member list`
     Members,
-    /// What stands under a key, or under all that begin with it.
+    /// `etcdctl get`
     Range {
-        /// The key.
         key: String,
-        /// All keys that begin with it.
+        /// Match all keys with the prefix `key`.
         is_prefix: bool,
-        /// How many at most; 0: all.
+        /// Maximum number of entries; 0 means no limit.
         limit: usize,
-        /// As it was then; 0: now.
+        /// Revision to read at; 0 means the latest.
         revision: u64,
-        /// What this member knows is enough.
+        /// Serve from this member's local state, without a quorum.
         is_serializable: bool,
     },
-    /// The alarms that are on.
+    /// `etcdctl alarm list`
     Alarms,
-    /// No alarm any more.
+    /// `etcdctl alarm disarm`
     Disarm,
-    /// Nothing before this revision.
+    /// Discards the history before this revision.
     Compact(u64),
-    /// Free pages go back to the disk.
+    /// Returns free pages to the file system.
     Defragment,
-    /// All of the database.
+    /// `etcdctl snapshot save`
     Snapshot,
 }
 
-/// What a member says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Said {
-    /// How it is.
+pub enum EtcdResponse {
     Status(MemberStatus),
-    /// Who belongs to the group.
     Members(Vec<Member>),
-    /// What was found.
     Range {
         /// The revision of the store.
         revision: u64,
-        /// How many there are, beyond the limit as well.
+        /// Total number of matches, ignoring the limit.
         count: usize,
-        /// Those that were wanted.
+        /// The matches within the limit.
         entries: Vec<Entry>,
     },
-    /// The alarms that are on, or were.
+    /// The active alarms, or those just disarmed.
     Alarms(Vec<String>),
-    /// It is done.
     Done,
-    /// A snapshot.
     Snapshot(Snapshot),
-    /// It cannot, with the name of the gRPC code.
+    /// An error, with the name of its gRPC code.
     Failed(String, String),
 }
 
-/// A member and what it holds.
+/// The response to [`Call::Status`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MemberStatus {
-    /// Its number.
     pub id: u64,
-    /// Its version.
     pub version: String,
-    /// Bytes of its database, and those in use.
+    /// Database size in bytes: (total, in use).
     pub size: (u64, u64),
-    /// How large it may become.
+    /// Maximum database size in bytes.
     pub quota: u64,
-    /// Its leader; 0: none.
+    /// The leader's ID; 0 if there is none.
     pub leader: u64,
-    /// Whether it only learns.
     pub is_learner: bool,
-    /// The term.
+    /// The Raft term.
     pub term: u64,
-    /// The last entry that is committed, and the last one that it has obeyed.
+    /// Raft log indexes: (committed, applied).
     pub index: (u64, u64),
     /// The revision of its store.
     pub revision: u64,
-    /// Alarms, and that there is no leader.
+    /// Active alarms and the "no leader" error.
     pub errors: Vec<String>,
 }
 
-/// A member as the others know it.
+/// An entry of the member list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Member {
-    /// Its number.
     pub id: u64,
     /// The name of its machine.
     pub name: String,
-    /// Its address.
     pub address: String,
-    /// Whether it only learns.
     pub is_learner: bool,
 }
 
-/// A key with what stands there.
+/// A key-value pair.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// The key.
     pub key: String,
-    /// The value: an object as JSON, where a real one has protobuf.
+    /// The object as JSON; a real etcd stores protobuf.
     pub value: String,
-    /// The revision that has made it, and the last one that has written it.
+    /// (`create_revision`, `mod_revision`)
     pub revisions: (u64, u64),
-    /// How often it was written.
+    /// Number of writes to the key.
     pub version: u64,
 }
 
-/// What is known of a snapshot.
+/// Snapshot metadata.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Snapshot {
-    /// A digest.
     pub hash: u32,
-    /// The revision.
     pub revision: u64,
-    /// How many keys it has.
+    /// Number of keys.
     pub keys: u64,
     /// Bytes.
     pub size: u64,

@@ -1,17 +1,16 @@
-//! Servers that keep data: what is written to them can be read again, and what survives them lies in files.
+//! Simulated data servers (Redis, PostgreSQL), which persist their data in the files of their container.
 //!
-//! A program of the catalogue that `keeps` something has one of these behind it. Requests reach it as bytes of its own protocol,
-//! over the same way as HTTP ([`HttpRequest::of_protocol`](crate::cri::HttpRequest::of_protocol)), and it writes its files through
-//! the [view](crate::fs::View) of its container: whether they survive a Pod is decided by what is mounted there.
+//! A catalogue program with a `keeps` field is backed by one of these servers. Requests arrive as bytes of the server's
+//! protocol over the same connection path as HTTP ([`HttpRequest::of_protocol`](crate::cri::HttpRequest::of_protocol)). Files
+//! are written through the container's [view](crate::fs::View), so the mounts decide whether they outlive the Pod.
 //!
-//! **Invariants.** A server is a value. What may be large in it is shared until somebody writes, so a checkpoint costs next to nothing,
-//! and so does a server that nobody asks. Each exchange is complete in itself: a client that has a password, a database or an open
-//! transaction sends what led to it again.
+//! **Invariants.** A server is a plain value. Its large parts are copy-on-write, so checkpoints and idle servers are nearly
+//! free. Requests are self-contained: a client resends whatever set up its password, database or open transaction.
 
-#[cfg(test)]
-mod abuse;
+pub(crate) mod context;
 pub mod etcd;
-pub(crate) mod place;
+#[cfg(test)]
+mod fuzz_tests;
 pub(crate) mod postgres;
 pub(crate) mod redis;
 
@@ -20,25 +19,25 @@ use std::net::IpAddr;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use self::place::Place;
+use self::context::ServerContext;
 use self::postgres::Postgres;
 use self::redis::Redis;
-use crate::kernel::process::Ending;
+use crate::kernel::process::ExitStatus;
 use crate::signal::Signal;
 use podlab_engine::{SimDuration, SimTime};
 
-/// What a program keeps, and in which protocol it is asked.
+/// The kind of data server that a program runs, which also decides its protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Kept {
-    /// Keys and values, as Redis 8.
+    /// A key-value store, modelled on Redis 8.
     Redis,
-    /// Tables, as PostgreSQL 18.
+    /// A relational database, modelled on PostgreSQL 18.
     Postgres,
 }
 
 impl Kept {
-    /// The protocol, as requests name it.
+    /// The protocol name used in requests.
     #[must_use]
     pub const fn protocol(self) -> &'static str {
         match self {
@@ -48,7 +47,7 @@ impl Kept {
     }
 }
 
-/// A server at work.
+/// A running data server.
 #[derive(Clone, Debug)]
 pub(crate) enum DataServer {
     Redis(Box<Redis>),
@@ -56,48 +55,49 @@ pub(crate) enum DataServer {
 }
 
 impl DataServer {
-    /// A server that begins now.
-    pub(crate) fn new(kept: Kept) -> Self {
-        match kept {
+    pub(crate) fn new(kind: Kept) -> Self {
+        match kind {
             Kept::Redis => Self::Redis(Box::default()),
             Kept::Postgres => Self::Postgres(Box::default()),
         }
     }
 
-    /// Goes on: starts, saves, takes signals. Says when to look again, or how it has ended.
-    pub(crate) fn step(&mut self, signals: &[Signal], place: &mut Place<'_, '_>) -> Result<Option<SimTime>, Ending> {
+    /// Advances startup, saving and signal handling. Returns the next wake-up time, or the exit status as `Err`.
+    pub(crate) fn step(
+        &mut self,
+        signals: &[Signal],
+        ctx: &mut ServerContext<'_, '_>,
+    ) -> Result<Option<SimTime>, ExitStatus> {
         match self {
-            Self::Redis(redis) => redis.step(signals, place),
-            Self::Postgres(postgres) => postgres.step(signals, place),
+            Self::Redis(redis) => redis.step(signals, ctx),
+            Self::Postgres(postgres) => postgres.step(signals, ctx),
         }
     }
 
-    /// Answers what a client has sent, after how long; `None` closes the connection without a word.
-    pub(crate) fn exchange(
+    /// Returns the response and its delay. `None` closes the connection without a response.
+    pub(crate) fn handle_request(
         &mut self,
         bytes: &[u8],
         from: Option<IpAddr>,
-        place: &mut Place<'_, '_>,
+        ctx: &mut ServerContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
         match self {
-            Self::Redis(redis) => Some((redis.exchange(bytes, place)?, SimDuration::ZERO)),
-            Self::Postgres(postgres) => postgres.exchange(bytes, from, place),
+            Self::Redis(redis) => Some((redis.handle_request(bytes, ctx)?, SimDuration::ZERO)),
+            Self::Postgres(postgres) => postgres.handle_request(bytes, from, ctx),
         }
     }
 
-    /// Whether it has a handler for a signal.
-    pub(crate) fn handles(&self, signal: Signal) -> bool {
+    pub(crate) fn handles_signal(&self, signal: Signal) -> bool {
         match self {
             Self::Redis(_) => matches!(signal, Signal::Term | Signal::Int),
             Self::Postgres(_) => matches!(signal, Signal::Term | Signal::Int | Signal::Quit | Signal::Hup),
         }
     }
 
-    /// Bytes of memory that its data takes.
-    pub(crate) fn held(&self) -> u64 {
+    pub(crate) fn memory_bytes(&self) -> u64 {
         match self {
-            Self::Redis(redis) => redis.held(),
-            Self::Postgres(postgres) => postgres.held(),
+            Self::Redis(redis) => redis.memory_bytes(),
+            Self::Postgres(postgres) => postgres.memory_bytes(),
         }
     }
 }

@@ -1,6 +1,5 @@
-//! Why a system call failed, in the words of `strerror`.
+//! Linux error numbers, with the messages of `strerror`.
 
-/// An error number of Linux.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Errno {
     /// ENOENT

@@ -1,6 +1,6 @@
-//! The files of the machine itself, as a Pod sees them that mounts the host's root (`kubectl debug node/…`).
+//! The host's root file system, as seen by a Pod that mounts it (`kubectl debug node/…`).
 //!
-//! Who changes his root to them (`chroot /host`) has the machine's tools: a shell, and `crictl` to ask its container runtime.
+//! After `chroot /host` the host's tools are available, including a shell and `crictl`.
 //!
 //! **Not modelled.** What systemd, the container runtime and the kubelet keep in their folders.
 
@@ -10,14 +10,14 @@ use super::path;
 use super::tree::{Content, Directory, File, Meta, Node};
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
 
-/// What a machine has beside the usual tools.
-const TOOLS: [&str; 14] = [
+/// Installed in addition to the GNU tools.
+const EXTRA_TOOLS: [&str; 14] = [
     "crictl", "curl", "etcdctl", "etcdutl", "free", "ip", "netstat", "pgrep", "pidof", "ping", "pkill", "ps", "ss",
     "top",
 ];
 
 /// Folders that every machine with a kubelet has.
-const FOLDERS: [&str; 18] = [
+const DIRECTORIES: [&str; 18] = [
     "/boot",
     "/dev",
     "/etc/cni/net.d",
@@ -44,13 +44,13 @@ const OS_RELEASE: &str =
 
 /// The files of a machine that has just been set up.
 #[must_use]
-pub fn files(name: &str) -> Directory {
+pub fn root_filesystem(name: &str) -> Directory {
     let mut root = Directory::default();
-    let folders = FOLDERS.iter().map(|folder| (*folder, Node::Directory(Directory::default())));
+    let folders = DIRECTORIES.iter().map(|folder| (*folder, Node::Directory(Directory::default())));
     let links = [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")];
     let links = links.map(|(place, target)| (place, Node::Link(target.into())));
     let programs = [("/usr/bin", Node::Directory(programs())), ("/usr/lib", Node::Directory(Directory::default()))];
-    let file = |text: String| Node::File(File::of(text, 0o644));
+    let file = |text: String| Node::File(File::new(text, 0o644));
     let texts = [
         ("/etc/hostname", format!("{name}\n")),
         ("/etc/hosts", format!("127.0.0.1 localhost\n127.0.1.1 {name}\n")),
@@ -65,7 +65,7 @@ pub fn files(name: &str) -> Directory {
     root
 }
 
-/// The programs of a machine; all machines share them.
+/// The contents of `/usr/bin`, shared by all machines.
 fn programs() -> Directory {
     static PROGRAMS: OnceLock<Directory> = OnceLock::new();
     let make = || {
@@ -73,7 +73,7 @@ fn programs() -> Directory {
         let shells = [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)];
         let mut folder = Directory::default();
         let shells = shells.map(|(name, dialect)| (name, Executable::Shell(dialect)));
-        for (name, program) in Flavour::Gnu.tools().chain(TOOLS).map(tool).chain(shells) {
+        for (name, program) in Flavour::Gnu.tools().chain(EXTRA_TOOLS).map(tool).chain(shells) {
             let file = File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
             folder.put(&[name], Node::File(file)).map(drop).unwrap_or_default();
         }
@@ -88,7 +88,7 @@ mod tests {
 
     #[test]
     fn a_machine_has_a_name_and_a_place_for_its_pods() {
-        let files = files("node-1");
+        let files = root_filesystem("node-1");
         let Some(Node::File(name)) = files.get(&["etc", "hostname"]) else { panic!("no name") };
         assert_eq!(**name.bytes(), *b"node-1\n");
         assert!(matches!(files.get(&["var", "lib", "kubelet", "pods"]), Some(Node::Directory(_))));

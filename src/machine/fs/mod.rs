@@ -1,10 +1,9 @@
-//! Files in memory: trees that are shared until someone writes, volumes, and what a container sees of both.
+//! The in-memory file system: copy-on-write trees, volumes, and a container's view of both.
 //!
 //! A container's root is a clone of its image's tree; writing copies the folders on the way and nothing else, so a
 //! thousand containers of one image cost one image. **Not modelled.** Hard links, sockets and named pipes, extended
 //! attributes, locks.
 
-pub mod change;
 pub mod errno;
 pub mod host;
 pub mod path;
@@ -12,6 +11,7 @@ mod permission;
 pub mod tree;
 pub mod view;
 pub mod volume;
+pub mod write;
 
 pub use errno::Errno;
 pub use tree::{Content, Directory, File, Meta, Node};

@@ -1,13 +1,13 @@
-//! Who may read, write and make what, and to which group new things belong.
+//! Permission checks, and the group ownership of new files.
 
 use super::errno::Errno;
 use super::tree::Meta;
-use super::view::{Found, Place, SETGID, View};
+use super::view::{NodeRef, ResolvedPath, SETGID, View};
 
 impl View<'_> {
-    /// Whether the user may do what `bit` (4 read, 2 write, 1 run) asks.
+    /// `bit` is 4 for read, 2 for write, 1 for execute.
     #[must_use]
-    pub fn may(&self, meta: Meta, bit: u16) -> bool {
+    pub fn has_permission(&self, meta: Meta, bit: u16) -> bool {
         let shift = if meta.owner == self.user {
             6
         } else if meta.group == self.group || self.groups.contains(&meta.group) {
@@ -15,7 +15,7 @@ impl View<'_> {
         } else {
             0
         };
-        // Root may read and write everything, but run only what somebody may run.
+        // Root may read and write everything, but execute only files with an execute bit.
         match (self.user, bit) {
             (0, 1) => meta.mode & 0o111 != 0,
             (0, _) => true,
@@ -23,40 +23,37 @@ impl View<'_> {
         }
     }
 
-    /// Whether `path` can be written or made.
-    ///
-    /// # Errors
-    /// As `open` for writing does.
-    pub fn check_writable(&self, path: &str) -> Result<Place, Errno> {
+    /// Checks that `path` can be written or created.
+    pub fn check_writable(&self, path: &str) -> Result<ResolvedPath, Errno> {
         let place = self.resolve(path)?;
-        match self.at(&place) {
-            Some(Found::Directory(_)) => return Err(Errno::IsDirectory),
+        match self.node_at(&place) {
+            Some(NodeRef::Directory(_)) => return Err(Errno::IsDirectory),
             _ if place.is_read_only => return Err(Errno::ReadOnly),
-            Some(Found::File(file)) if !self.may(file.meta, 2) => return Err(Errno::Denied),
+            Some(NodeRef::File(file)) if !self.has_permission(file.meta, 2) => return Err(Errno::Denied),
             Some(_) => {}
             None => self.check_parent(&place)?,
         }
         Ok(place)
     }
 
-    /// The group of something new at `place`, and whether a folder there hands its group on: below a folder with the setgid bit all
-    /// belongs to the group of the folder.
-    pub(super) fn group_at(&self, place: &Place) -> (u32, bool) {
-        let parent = place.parts.split_last().map(|(_, parent)| Place { parts: parent.to_vec(), ..place.clone() });
-        match parent.as_ref().and_then(|parent| self.at(parent)) {
-            Some(Found::Directory(folder)) if folder.meta.mode & SETGID != 0 => (folder.meta.group, true),
+    /// The group of a new entry at `place`, and whether it is inherited from a setgid parent directory.
+    pub(super) fn group_for_new_entry(&self, place: &ResolvedPath) -> (u32, bool) {
+        let parent =
+            place.parts.split_last().map(|(_, parent)| ResolvedPath { parts: parent.to_vec(), ..place.clone() });
+        match parent.as_ref().and_then(|parent| self.node_at(parent)) {
+            Some(NodeRef::Directory(folder)) if folder.meta.mode & SETGID != 0 => (folder.meta.group, true),
             _ => (self.group, false),
         }
     }
 
-    /// Whether something can be made or removed at `place`.
-    pub(super) fn check_parent(&self, place: &Place) -> Result<(), Errno> {
+    /// Checks that an entry can be created or removed at `place`.
+    pub(super) fn check_parent(&self, place: &ResolvedPath) -> Result<(), Errno> {
         let Some((_, parent)) = place.parts.split_last() else { return Err(Errno::Busy) };
-        let parent = Place { parts: parent.to_vec(), ..place.clone() };
-        match self.at(&parent) {
-            Some(Found::Directory(_)) if place.is_read_only => Err(Errno::ReadOnly),
-            Some(Found::Directory(directory)) if self.may(directory.meta, 2) => Ok(()),
-            Some(Found::Directory(_)) => Err(Errno::Denied),
+        let parent = ResolvedPath { parts: parent.to_vec(), ..place.clone() };
+        match self.node_at(&parent) {
+            Some(NodeRef::Directory(_)) if place.is_read_only => Err(Errno::ReadOnly),
+            Some(NodeRef::Directory(directory)) if self.has_permission(directory.meta, 2) => Ok(()),
+            Some(NodeRef::Directory(_)) => Err(Errno::Denied),
             Some(_) => Err(Errno::NotDirectory),
             None => Err(Errno::NotFound),
         }

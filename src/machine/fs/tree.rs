@@ -1,4 +1,4 @@
-//! A tree of folders and files that is shared until someone writes.
+//! A copy-on-write tree of directories and files.
 
 use std::sync::Arc;
 
@@ -27,62 +27,58 @@ impl Meta {
     }
 }
 
-/// Something in a folder.
+/// A directory entry.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Node {
-    /// A file.
     File(File),
-    /// A folder.
     Directory(Directory),
     /// A symbolic link to a path.
     Link(Arc<str>),
 }
 
 impl Node {
-    /// How many inodes it takes.
     #[must_use]
-    pub fn count(&self) -> u64 {
+    pub fn inode_count(&self) -> u64 {
         match self {
             Self::File(_) | Self::Link(_) => 1,
-            Self::Directory(directory) => 1 + directory.count(),
+            Self::Directory(directory) => 1 + directory.inode_count(),
         }
     }
 }
 
-/// A file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct File {
-    /// What is in it.
     pub content: Content,
-    /// Owner, permissions, time.
     pub meta: Meta,
 }
 
-/// What is in a file.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Content {
-    /// Bytes, and after them a number of zero bytes that are not kept one by one.
+    /// Stored bytes, followed by a count of zero bytes that are not stored.
     Bytes(Arc<Vec<u8>>, u64),
     /// A program of the catalogue, a shell or a tool.
     Executable(Arc<Executable>),
 }
 
-/// A folder.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Directory {
     entries: Arc<VecMap<Arc<str>, Node>>,
-    /// Owner, permissions, time.
     pub meta: Meta,
 }
 
 impl File {
-    /// A file of root's with these bytes.
+    /// A file owned by root.
     #[must_use]
-    pub fn of(bytes: impl Into<Vec<u8>>, mode: u16) -> Self {
+    pub fn new(bytes: impl Into<Vec<u8>>, mode: u16) -> Self {
         Self { content: Content::Bytes(Arc::new(bytes.into()), 0), meta: Meta::root(mode) }
     }
 
-    /// Its length in bytes; a program has none of its own.
+    #[deprecated(note = "renamed to `new`")]
+    pub fn of(bytes: impl Into<Vec<u8>>, mode: u16) -> Self {
+        Self::new(bytes, mode)
+    }
+
+    /// Length in bytes; 0 for an executable.
     #[must_use]
     pub fn len(&self) -> u64 {
         match &self.content {
@@ -91,13 +87,12 @@ impl File {
         }
     }
 
-    /// Whether nothing is in it.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Its bytes; trailing zeros that are not kept are left out.
+    /// The stored bytes, without the unstored trailing zeros.
     #[must_use]
     pub fn bytes(&self) -> Arc<Vec<u8>> {
         match &self.content {
@@ -122,45 +117,43 @@ impl Directory {
 
     /// A folder made of files: path and text.
     #[must_use]
-    pub fn of_files<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>, mode: u16) -> Self {
+    pub fn from_files<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>, mode: u16) -> Self {
         let mut directory = Self::default();
         for (path, bytes) in files {
             let parts = super::path::parts("/", path);
             // A path below a file cannot be made; the earlier file wins.
-            directory.put(&parts, Node::File(File::of(bytes, mode))).unwrap_or_default();
+            directory.put(&parts, Node::File(File::new(bytes, mode))).unwrap_or_default();
         }
         directory
     }
 
-    /// Whether it is a clone of `other` that nobody has written to since; looks at nothing but the top.
+    /// Whether this is an unmodified clone of `other`. Compares pointers, not contents.
     #[must_use]
     pub fn is_same_as(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.entries, &other.entries) && self.meta == other.meta
     }
 
-    /// What is in it, by name.
+    /// The entries, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&Arc<str>, &Node)> {
         self.entries.iter()
     }
 
-    /// Whether nothing is in it.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// What is called `name` in it.
     #[must_use]
     pub fn entry(&self, name: &str) -> Option<&Node> {
         self.entries.get(name)
     }
 
-    /// What is at `parts`, links not followed; `None` when it is not there. An empty path is no node.
+    /// Looks up a path without following links. An empty path gives `None`.
     #[must_use]
     pub fn get<S: AsRef<str>>(&self, parts: &[S]) -> Option<&Node> {
-        let (last, way) = parts.split_last()?;
+        let (last, ancestors) = parts.split_last()?;
         let mut here = self;
-        for part in way {
+        for part in ancestors {
             match here.entries.get(part.as_ref()) {
                 Some(Node::Directory(next)) => here = next,
                 _ => return None,
@@ -169,7 +162,7 @@ impl Directory {
         here.entries.get(last.as_ref())
     }
 
-    /// The same for writing; folders on the way are copied if they are shared.
+    /// Like [`Self::get`]; copies shared directories along the path.
     pub fn get_mut<S: AsRef<str>>(&mut self, parts: &[S]) -> Option<&mut Node> {
         let (first, rest) = parts.split_first()?;
         let node = Arc::make_mut(&mut self.entries).get_mut(first.as_ref())?;
@@ -197,7 +190,6 @@ impl Directory {
         }
     }
 
-    /// Takes away what is at `parts`.
     pub fn remove<S: AsRef<str>>(&mut self, parts: &[S]) -> Option<Node> {
         let (first, rest) = parts.split_first()?;
         let entries = Arc::make_mut(&mut self.entries);
@@ -210,13 +202,13 @@ impl Directory {
         }
     }
 
-    /// Changes owner and permissions of everything in it, and its own; says of each whether it is a folder.
-    pub fn change_all(&mut self, change: &mut impl FnMut(&mut Meta, bool)) {
+    /// Applies `change` to this directory and everything below it; its second argument is true for directories.
+    pub fn update_meta_recursively(&mut self, change: &mut impl FnMut(&mut Meta, bool)) {
         change(&mut self.meta, true);
         for node in Arc::make_mut(&mut self.entries).values_mut() {
             match node {
                 Node::File(file) => change(&mut file.meta, false),
-                Node::Directory(directory) => directory.change_all(change),
+                Node::Directory(directory) => directory.update_meta_recursively(change),
                 Node::Link(_) => {}
             }
         }
@@ -224,8 +216,8 @@ impl Directory {
 
     /// Files, folders and links in it, at any depth.
     #[must_use]
-    pub fn count(&self) -> u64 {
-        self.entries.values().map(Node::count).sum()
+    pub fn inode_count(&self) -> u64 {
+        self.entries.values().map(Node::inode_count).sum()
     }
 
     /// Bytes of all files in it, at any depth.
@@ -248,10 +240,10 @@ mod tests {
 
     #[test]
     fn a_clone_keeps_what_it_had() {
-        let original = Directory::of_files([("/etc/motd", &b"hello"[..])], 0o644);
+        let original = Directory::from_files([("/etc/motd", &b"hello"[..])], 0o644);
         let mut copy = original.clone();
-        copy.put(&["etc", "motd"], Node::File(File::of("changed", 0o644))).unwrap();
-        copy.put(&["var", "new"], Node::File(File::of("x", 0o644))).unwrap();
+        copy.put(&["etc", "motd"], Node::File(File::new("changed", 0o644))).unwrap();
+        copy.put(&["var", "new"], Node::File(File::new("x", 0o644))).unwrap();
         assert_eq!((original.size(), copy.size()), (5, 8));
         assert!(copy.remove(&["etc", "motd"]).is_some());
         assert!(original.get(&["etc", "motd"]).is_some());

@@ -1,4 +1,4 @@
-//! What one container sees: its root, and volumes mounted over it; with links, permissions and the room that is left.
+//! A container's view of the file system: its root with volumes mounted over it, and path resolution.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -20,18 +20,17 @@ pub struct Disk {
     pub capacity: u64,
     /// Bytes in use.
     pub used: u64,
-    /// Files, folders and links on it, as far as Pods made them.
+    /// Counts only what Pods created.
     pub inodes_used: u64,
 }
 
-/// The permission bit of folders whose group is that of all that is made in them.
+/// On a directory: new entries inherit its group.
 pub const SETGID: u16 = 0o2000;
 
-/// Bytes of a disk for each file that it can hold: what `mkfs.ext4` does by itself.
+/// The default of `mkfs.ext4`.
 const BYTES_PER_INODE: u64 = 16 * 1_024;
 
 impl Disk {
-    /// An empty disk.
     #[must_use]
     pub fn new(capacity: u64) -> Self {
         Self { capacity, used: 0, inodes_used: 0 }
@@ -57,33 +56,29 @@ pub enum Tree {
     Root,
     /// Files that the runtime makes for the Pod: `/etc/hosts` and the like.
     Pod,
-    /// A volume.
     Volume(VolumeHandle),
     /// The machine's own disk.
     Host,
 }
 
-/// A path after links and mounts have been looked through.
+/// A path with links and mounts resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct ResolvedPath {
     pub(super) tree: Tree,
     pub(super) parts: Vec<String>,
     pub(super) is_read_only: bool,
 }
 
-/// What is at a place.
 #[derive(Clone, Copy, Debug)]
-pub enum Found<'a> {
-    /// A folder.
+pub enum NodeRef<'a> {
     Directory(&'a Directory),
-    /// A file.
     File(&'a File),
     /// A link that was not followed.
     Link(&'a str),
 }
 
-impl<'a> Found<'a> {
-    fn of(node: &'a Node) -> Self {
+impl<'a> NodeRef<'a> {
+    fn from_node(node: &'a Node) -> Self {
         match node {
             Node::File(file) => Self::File(file),
             Node::Directory(directory) => Self::Directory(directory),
@@ -92,7 +87,7 @@ impl<'a> Found<'a> {
     }
 }
 
-/// How many of the parts a mount point takes, if the path leads to it or through it.
+/// The number of components of the mount point, if it is a prefix of `parts`.
 fn mount_depth(point: &str, parts: &[String]) -> Option<usize> {
     let mut depth = 0;
     for part in point.split('/').filter(|part| !part.is_empty() && *part != ".") {
@@ -109,16 +104,14 @@ fn is_pod_file(parts: &[String]) -> bool {
     matches!(parts, [etc, name] if etc == "etc" && POD_FILES.iter().any(|file| file.strip_prefix("etc/") == Some(name)))
 }
 
-/// A container's sight of files.
 #[derive(Debug)]
 pub struct View<'a> {
     /// The container's own root.
     pub root: &'a mut Directory,
-    /// Below which folder of it the paths begin, for who has changed its root.
+    /// The `chroot` directory within `root`; empty if none.
     pub base: Arc<str>,
-    /// Bytes written over the image.
+    /// Size of the writable layer.
     pub layer_bytes: &'a mut u64,
-    /// What is mounted.
     pub mounts: &'a [Mount],
     /// `readOnlyRootFilesystem`.
     pub read_only_root: bool,
@@ -130,15 +123,13 @@ pub struct View<'a> {
     pub host: &'a mut Directory,
     /// The machine's disk.
     pub disk: &'a mut Disk,
-    /// Who looks.
+    /// The UID for permission checks.
     pub user: u32,
-    /// The group of what it makes.
+    /// The primary GID, given to new files.
     pub group: u32,
-    /// Its other groups.
+    /// Supplementary groups.
     pub groups: &'a [u32],
-    /// Permission bits that new files do not get.
     pub umask: u16,
-    /// The present.
     pub now: SimTime,
 }
 
@@ -156,39 +147,29 @@ impl View<'_> {
     }
 
     /// Where `path` leads, every link followed; the last part need not exist.
-    ///
-    /// # Errors
-    /// [`Errno::Loop`], [`Errno::NotDirectory`].
-    pub fn resolve(&self, path: &str) -> Result<Place, Errno> {
+    pub fn resolve(&self, path: &str) -> Result<ResolvedPath, Errno> {
         self.walk(self.parts(path), true)
     }
 
-    /// The same, but a link in the last part is not followed.
-    ///
-    /// # Errors
-    /// [`Errno::Loop`], [`Errno::NotDirectory`].
-    pub fn resolve_link(&self, path: &str) -> Result<Place, Errno> {
+    /// Like [`Self::resolve`], but does not follow a link in the last component.
+    pub fn resolve_link(&self, path: &str) -> Result<ResolvedPath, Errno> {
         self.walk(self.parts(path), false)
     }
 
-    /// The path without links to where `path` leads; its last part need not exist.
-    ///
-    /// # Errors
-    /// As `realpath` does.
+    /// Like `realpath`; the last component need not exist.
     pub fn canonical(&self, path: &str) -> Result<String, Errno> {
-        let parts = self.follow(self.parts(path), true)?;
+        let parts = self.follow_links(self.parts(path), true)?;
         let parts = &parts[path::parts("/", &self.base).len().min(parts.len())..];
         let folder = format!("/{}", parts.split_last().map_or(String::new(), |(_, folder)| folder.join("/")));
         self.find(&folder)?;
         Ok(format!("/{}", parts.join("/")))
     }
 
-    fn walk(&self, parts: Vec<String>, follow_last: bool) -> Result<Place, Errno> {
-        self.follow(parts, follow_last).map(|parts| self.place_of(&parts))
+    fn walk(&self, parts: Vec<String>, follow_last: bool) -> Result<ResolvedPath, Errno> {
+        self.follow_links(parts, follow_last).map(|parts| self.resolve_mounts(&parts))
     }
 
-    /// The same path without links.
-    fn follow(&self, mut parts: Vec<String>, follow_last: bool) -> Result<Vec<String>, Errno> {
+    fn follow_links(&self, mut parts: Vec<String>, follow_last: bool) -> Result<Vec<String>, Errno> {
         for _ in 0..LINKS_MAX {
             let Some((length, target)) = self.first_link(&parts, follow_last)? else { return Ok(parts) };
             let parent = format!("/{}", parts[..length - 1].join("/"));
@@ -199,21 +180,21 @@ impl View<'_> {
         Err(Errno::Loop)
     }
 
-    /// The first link on the way: how many parts lead to it, and where it leads. Folders are gone through one by one, from mount to
-    /// mount, since this is done for every file that a script names.
+    /// The first link in the path: the number of components up to it, and its target. Walks incrementally between mounts,
+    /// because this runs for every path that a script uses.
     fn first_link(&self, parts: &[String], follow_last: bool) -> Result<Option<(usize, &str)>, Errno> {
         let mut here = Some(&*self.root);
         for length in 1..=parts.len() {
             let is_last = length == parts.len();
-            let found = if self.is_mounted(&parts[..length]) {
-                self.at(&self.place_of(&parts[..length]))
+            let found = if self.is_mount_point(&parts[..length]) {
+                self.node_at(&self.resolve_mounts(&parts[..length]))
             } else {
-                here.and_then(|folder| folder.entry(&parts[length - 1])).map(Found::of)
+                here.and_then(|folder| folder.entry(&parts[length - 1])).map(NodeRef::from_node)
             };
             here = match found {
-                Some(Found::Link(target)) if follow_last || !is_last => return Ok(Some((length, target))),
-                Some(Found::File(_)) if !is_last => return Err(Errno::NotDirectory),
-                Some(Found::Directory(folder)) => Some(folder),
+                Some(NodeRef::Link(target)) if follow_last || !is_last => return Ok(Some((length, target))),
+                Some(NodeRef::File(_)) if !is_last => return Err(Errno::NotDirectory),
+                Some(NodeRef::Directory(folder)) => Some(folder),
                 // Below something missing there may still be a mount point; nothing there can be a link.
                 _ => None,
             };
@@ -221,16 +202,15 @@ impl View<'_> {
         Ok(None)
     }
 
-    /// Whether something is mounted exactly there.
-    fn is_mounted(&self, parts: &[String]) -> bool {
+    fn is_mount_point(&self, parts: &[String]) -> bool {
         let is_there = |mount: &Mount| mount_depth(&mount.path, parts) == Some(parts.len());
         self.mounts.iter().any(is_there) || is_pod_file(parts)
     }
 
     /// The tree and the path in it for a path without links: the longest mount wins.
-    fn place_of(&self, parts: &[String]) -> Place {
+    fn resolve_mounts(&self, parts: &[String]) -> ResolvedPath {
         let above = self.mounts.iter().filter_map(|mount| Some((mount_depth(&mount.path, parts)?, mount)));
-        // Of several with the same depth the last one.
+        // Among mounts of equal depth the last wins.
         if let Some((length, mount)) = above.max_by_key(|(length, _)| *length) {
             let (tree, base) = match &mount.source {
                 MountSource::Volume(handle) => (Tree::Volume(handle.clone()), ""),
@@ -238,12 +218,12 @@ impl View<'_> {
             };
             let mut inner = path::parts(&format!("/{base}"), &mount.sub_path);
             inner.extend_from_slice(&parts[length..]);
-            return Place { tree, parts: inner, is_read_only: mount.read_only };
+            return ResolvedPath { tree, parts: inner, is_read_only: mount.read_only };
         }
         if is_pod_file(parts) {
-            return Place { tree: Tree::Pod, parts: parts.to_vec(), is_read_only: false };
+            return ResolvedPath { tree: Tree::Pod, parts: parts.to_vec(), is_read_only: false };
         }
-        Place { tree: Tree::Root, parts: parts.to_vec(), is_read_only: self.read_only_root }
+        ResolvedPath { tree: Tree::Root, parts: parts.to_vec(), is_read_only: self.read_only_root }
     }
 
     fn tree(&self, tree: &Tree) -> Option<&Directory> {
@@ -264,30 +244,26 @@ impl View<'_> {
         }
     }
 
-    /// What is at `place`.
     #[must_use]
-    pub fn at(&self, place: &Place) -> Option<Found<'_>> {
+    pub fn node_at(&self, place: &ResolvedPath) -> Option<NodeRef<'_>> {
         let tree = self.tree(&place.tree)?;
         if place.parts.is_empty() {
-            return Some(Found::Directory(tree));
+            return Some(NodeRef::Directory(tree));
         }
-        tree.get(&place.parts).map(Found::of)
+        tree.get(&place.parts).map(NodeRef::from_node)
     }
 
     /// What is at `path`, links followed.
-    ///
-    /// # Errors
-    /// As `stat` does.
-    pub fn find(&self, path: &str) -> Result<Found<'_>, Errno> {
-        if let Some(found) = self.find_plain(path) {
+    pub fn find(&self, path: &str) -> Result<NodeRef<'_>, Errno> {
+        if let Some(found) = self.find_fast(path) {
             return found;
         }
         let place = self.resolve(path)?;
-        self.at(&place).or_else(|| self.mount_folder(path)).ok_or(Errno::NotFound)
+        self.node_at(&place).or_else(|| self.implicit_directory(path)).ok_or(Errno::NotFound)
     }
 
-    /// The same for the usual path, which neither leads over links nor into mounts: nothing is copied. `None`: it is no such path.
-    fn find_plain(&self, path: &str) -> Option<Result<Found<'_>, Errno>> {
+    /// Allocation-free [`Self::find`] for paths without links or mounts; `None` for other paths.
+    fn find_fast(&self, path: &str) -> Option<Result<NodeRef<'_>, Errno>> {
         let parts = || path.split('/').filter(|part| !part.is_empty());
         let is_plain = path.starts_with('/') && self.base.is_empty() && parts().next() != Some("etc");
         if !is_plain || parts().any(|part| part == "." || part == "..") {
@@ -299,11 +275,11 @@ impl View<'_> {
         {
             return None;
         }
-        let mut here = Found::Directory(self.root);
+        let mut here = NodeRef::Directory(self.root);
         for part in parts() {
-            let Found::Directory(folder) = here else { return Some(Err(Errno::NotDirectory)) };
-            here = match folder.entry(part).map(Found::of) {
-                Some(Found::Link(_)) => return None,
+            let NodeRef::Directory(folder) = here else { return Some(Err(Errno::NotDirectory)) };
+            here = match folder.entry(part).map(NodeRef::from_node) {
+                Some(NodeRef::Link(_)) => return None,
                 Some(found) => found,
                 // It may be a folder above a mount.
                 None if points().any(|mut point| parts().all(|part| point.next() == Some(part))) => return None,
@@ -313,30 +289,23 @@ impl View<'_> {
         Some(Ok(here))
     }
 
-    /// A folder that exists only because something is mounted below it looks empty.
-    pub(super) fn mount_folder(&self, path: &str) -> Option<Found<'_>> {
+    /// A directory that exists only because something is mounted at or below it.
+    pub(super) fn implicit_directory(&self, path: &str) -> Option<NodeRef<'_>> {
         let parts = self.parts(path);
         let above = |mount: &&Mount| path::parts("/", &mount.path).starts_with(&parts);
-        self.mounts.iter().find(above).map(|_| Found::Directory(self.root))
+        self.mounts.iter().find(above).map(|_| NodeRef::Directory(self.root))
     }
 
-    /// The bytes of a file.
-    ///
-    /// # Errors
-    /// As `open` for reading does.
     pub fn read(&self, path: &str) -> Result<Arc<Vec<u8>>, Errno> {
         match self.find(path)? {
-            Found::File(file) if !self.may(file.meta, 4) => Err(Errno::Denied),
-            Found::File(file) => Ok(file.bytes()),
-            Found::Directory(_) => Err(Errno::IsDirectory),
-            Found::Link(_) => Err(Errno::NotFound),
+            NodeRef::File(file) if !self.has_permission(file.meta, 4) => Err(Errno::Denied),
+            NodeRef::File(file) => Ok(file.bytes()),
+            NodeRef::Directory(_) => Err(Errno::IsDirectory),
+            NodeRef::Link(_) => Err(Errno::NotFound),
         }
     }
 
     /// The names in a folder, mount points included, sorted.
-    ///
-    /// # Errors
-    /// As `opendir` does.
     pub fn list(&self, path: &str) -> Result<Vec<Arc<str>>, Errno> {
         let place = self.resolve(path)?;
         let here = self.parts(path);
@@ -347,9 +316,11 @@ impl View<'_> {
                 names.insert(point[here.len()].as_str().into());
             }
         }
-        match self.at(&place) {
-            Some(Found::Directory(directory)) if !self.may(directory.meta, 4) => return Err(Errno::Denied),
-            Some(Found::Directory(directory)) => names.extend(directory.iter().map(|(name, _)| Arc::clone(name))),
+        match self.node_at(&place) {
+            Some(NodeRef::Directory(directory)) if !self.has_permission(directory.meta, 4) => {
+                return Err(Errno::Denied);
+            }
+            Some(NodeRef::Directory(directory)) => names.extend(directory.iter().map(|(name, _)| Arc::clone(name))),
             Some(_) => return Err(Errno::NotDirectory),
             None if names.is_empty() => return Err(Errno::NotFound),
             None => {}

@@ -8,7 +8,6 @@ use crate::cri::{VolumeHandle, VolumeOptions};
 /// A volume that containers of this machine can mount.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Volume {
-    /// What is in it.
     pub directory: Directory,
     /// Its size limit and medium.
     pub options: VolumeOptions,
@@ -19,7 +18,6 @@ pub struct Volume {
 }
 
 impl Volume {
-    /// A volume with these contents.
     #[must_use]
     pub fn new(directory: Directory, options: VolumeOptions, is_node_local: bool) -> Self {
         let used = directory.size();

@@ -14,7 +14,6 @@ use crate::fs::{Content, Directory, File, Meta, Node, path};
 use crate::signal::Signal;
 use podlab_model::from_value;
 
-/// The images that podlab brings along.
 const BUILT_IN: &[(&str, &str)] = &[
     ("system.yaml", include_str!("../../../assets/images/system.yaml")),
     ("servers.yaml", include_str!("../../../assets/images/servers.yaml")),
@@ -26,19 +25,17 @@ const BUILT_IN: &[(&str, &str)] = &[
     ("lessons.yaml", include_str!("../../../assets/images/lessons.yaml")),
 ];
 
-/// Where shells look for commands when the image says nothing.
+/// `PATH` for images that do not set one.
 pub const DEFAULT_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 /// One image with one tag, ready to run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Image {
-    /// Its full name.
     pub reference: Reference,
-    /// What the kubelet is told.
+    /// The metadata reported to the kubelet.
     pub info: ImageInfo,
-    /// What it was made from.
     pub spec: Arc<ImageSpec>,
-    /// Its files.
+    /// The root file system.
     pub root: Directory,
     /// `USER` as a number: named users are numbered as in the Debian images, 1000 when unknown.
     pub user: u32,
@@ -51,10 +48,10 @@ pub struct Catalogue {
 }
 
 impl Catalogue {
-    /// The images that podlab brings along; they are read once.
+    /// The built-in images, parsed once.
     ///
     /// # Errors
-    /// The file and what is wrong in it; a test reads them all.
+    /// Names the invalid file. A test parses them all.
     pub fn built_in() -> Result<Self, String> {
         static READ: OnceLock<Result<Catalogue, String>> = OnceLock::new();
         READ.get_or_init(Self::read_built_in).clone()
@@ -78,19 +75,19 @@ impl Catalogue {
     /// Reads a catalogue file: a list of [`ImageSpec`].
     ///
     /// # Errors
-    /// What is wrong, with its place.
+    /// The message includes the line or field path.
     pub fn read(text: &str) -> Result<Vec<ImageSpec>, String> {
         from_value(document::read(text)?).map_err(|error| error.to_string())
     }
 
-    /// Lays images over those that are there; a tag that exists is replaced.
+    /// Adds images, replacing existing tags.
     ///
     /// # Errors
-    /// A name that is no image name.
+    /// An image name or file is invalid.
     pub fn overlay(&mut self, specs: Vec<ImageSpec>) -> Result<(), String> {
         for spec in specs {
             let spec = Arc::new(spec);
-            let root = root_of(&spec)?;
+            let root = build_root(&spec)?;
             for name in [&spec.name].into_iter().chain(&spec.aliases) {
                 let name = Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
                 let repository = self.repositories.entry(name.name()).or_default();
@@ -98,14 +95,13 @@ impl Catalogue {
                 for tag in tags {
                     let spec = with_tag(&spec, &tag);
                     let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
-                    repository.insert(tag, Arc::new(image(reference, spec, root.clone())));
+                    repository.insert(tag, Arc::new(build_image(reference, spec, root.clone())));
                 }
             }
         }
         Ok(())
     }
 
-    /// The image of this name.
     #[must_use]
     pub fn get(&self, reference: &Reference) -> Option<&Arc<Image>> {
         let repository = self.repositories.get(&reference.name())?;
@@ -122,13 +118,13 @@ impl Catalogue {
         self.repositories.contains_key(name)
     }
 
-    /// Whether any image lies in this registry.
+    /// Whether this registry has any image.
     #[must_use]
     pub fn has_registry(&self, registry: &str) -> bool {
         self.repositories.keys().any(|name| name.split('/').next() == Some(registry))
     }
 
-    /// The registries that images lie in.
+    /// The registries that have images.
     #[must_use]
     pub fn registries(&self) -> BTreeSet<Arc<str>> {
         self.repositories.keys().filter_map(|name| name.split('/').next()).map(Arc::from).collect()
@@ -145,7 +141,7 @@ fn sha256(text: &str) -> String {
     digest.iter().fold(String::from("sha256:"), |hex, byte| hex + &format!("{byte:02x}"))
 }
 
-fn image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {
+fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {
     let named = reference.to_string();
     let info = ImageInfo {
         id: sha256(&format!("config of {named}")).into(),
@@ -155,25 +151,25 @@ fn image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {
         user: spec.user.as_str().into(),
         stop_signal: spec.stop_signal.unwrap_or(Signal::Term),
     };
-    let user = user_number(&spec.user);
+    let user = user_id(&spec.user);
     Image { reference, info, spec, root, user }
 }
 
-/// The image of one tag: variables that hold `${tag}` get the number that it begins with, or that of the first tag where it has none.
+/// Replaces `${tag}` in environment variables with the tag's leading version number, or that of the first tag if it has none.
 fn with_tag(spec: &Arc<ImageSpec>, tag: &str) -> Arc<ImageSpec> {
     if !spec.env.values().any(|value| value.contains("${tag}")) {
         return Arc::clone(spec);
     }
     let number =
         |tag: &str| tag.chars().take_while(|letter| letter.is_ascii_digit() || *letter == '.').collect::<String>();
-    let own = Some(number(tag)).filter(|own| !own.is_empty());
-    let own = own.or_else(|| spec.tags.first().map(|first| number(first))).unwrap_or_default();
+    let version = Some(number(tag)).filter(|version| !version.is_empty());
+    let version = version.or_else(|| spec.tags.first().map(|first| number(first))).unwrap_or_default();
     let mut spec = ImageSpec::clone(spec);
-    spec.env.values_mut().for_each(|value| *value = value.replace("${tag}", &own));
+    spec.env.values_mut().for_each(|value| *value = value.replace("${tag}", &version));
     Arc::new(spec)
 }
 
-fn user_number(user: &str) -> u32 {
+fn user_id(user: &str) -> u32 {
     match user.split(':').next().unwrap_or_default() {
         "" | "root" => 0,
         "nginx" => 101,
@@ -184,13 +180,13 @@ fn user_number(user: &str) -> u32 {
 }
 
 /// The file tree of an image: the usual folders, its shell and tools, its programs, its own files.
-fn root_of(spec: &ImageSpec) -> Result<Directory, String> {
+fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     let mut root = Directory::default();
     let has_system = spec.shell.is_some() || spec.tools.is_some();
     if has_system {
         add_system(&mut root, spec);
     }
-    // Debian and its family keep everything below /usr and link the old place to it.
+    // Debian-based images have a merged /usr: /bin is a symlink.
     let is_merged = spec.tools == Some(Flavour::Gnu);
     if is_merged {
         root.put(&["usr", "bin"], Node::Directory(Directory::default())).unwrap_or_default();
@@ -200,18 +196,18 @@ fn root_of(spec: &ImageSpec) -> Result<Directory, String> {
         Some(name) if is_merged => add(root, &format!("/usr/bin/{name}"), node),
         _ => add(root, path, node),
     };
-    for (name, tool) in tools_of(spec) {
-        let place = if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
-        add(&mut root, &place, executable(Executable::Tool(tool)))?;
+    for (name, tool) in image_tools(spec) {
+        let tool_path = if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
+        add(&mut root, &tool_path, executable(Executable::Tool(tool)))?;
     }
     if let Some(dialect) = spec.shell {
         add(&mut root, "/bin/sh", executable(Executable::Shell(dialect)))?;
-        let own_name = match dialect {
+        let dialect_path = match dialect {
             Dialect::Dash => "/bin/dash",
             Dialect::Ash => "/bin/ash",
             Dialect::Bash => "/bin/bash",
         };
-        add(&mut root, own_name, executable(Executable::Shell(dialect)))?;
+        add(&mut root, dialect_path, executable(Executable::Shell(dialect)))?;
     }
     if spec.bash {
         add(&mut root, "/bin/bash", executable(Executable::Shell(Dialect::Bash)))?;
@@ -220,7 +216,7 @@ fn root_of(spec: &ImageSpec) -> Result<Directory, String> {
         add(&mut root, &program.path, executable(Executable::Program(Arc::new(program.clone()))))?;
     }
     for (path, file) in &spec.files {
-        add(&mut root, path, Node::File(file_of(file)?))?;
+        add(&mut root, path, Node::File(build_file(file)?))?;
     }
     for path in &spec.directories {
         add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
@@ -236,22 +232,21 @@ fn executable(executable: Executable) -> Node {
     Node::File(File { content: Content::Executable(Arc::new(executable)), meta: Meta::root(0o755) })
 }
 
-fn file_of(spec: &FileSpec) -> Result<File, String> {
+fn build_file(spec: &FileSpec) -> Result<File, String> {
     match spec {
-        FileSpec::Text(text) => Ok(File::of(text.as_bytes(), 0o644)),
+        FileSpec::Text(text) => Ok(File::new(text.as_bytes(), 0o644)),
         FileSpec::Full(full) => {
             let mode = if full.mode.is_empty() { "644" } else { &full.mode };
             let bits =
                 u16::from_str_radix(mode, 8).map_err(|_| format!("`{mode}` is no file mode; write it like \"755\""))?;
-            let mut file = File::of(full.text.as_bytes(), bits);
+            let mut file = File::new(full.text.as_bytes(), bits);
             file.meta.owner = full.owner;
             Ok(file)
         }
     }
 }
 
-/// The tools of an image by name.
-fn tools_of(spec: &ImageSpec) -> Vec<(&str, Tool)> {
+fn image_tools(spec: &ImageSpec) -> Vec<(&str, Tool)> {
     let usual = spec.tools.into_iter().flat_map(|flavour| flavour.tools().map(move |name| (name, flavour)));
     let extra = spec.extra_tools.iter().map(|name| (name.as_str(), Flavour::Gnu));
     usual.chain(extra).map(|(name, flavour)| (name, Tool { name: path::base_name(name).into(), flavour })).collect()
@@ -276,7 +271,7 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
     let passwd = format!("root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n");
     let files: [(&str, String); 2] = [("passwd", passwd), ("group", "root:x:0:\nnogroup:x:65534:\n".into())];
     for (name, text) in files {
-        root.put(&["etc", name], Node::File(File::of(text, 0o644))).unwrap_or_default();
+        root.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
     }
 }
 
@@ -296,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_in_a_catalogue_file_name_their_place() {
+    fn catalogue_errors_include_the_field_path() {
         let error = Catalogue::read("- name: x\n  programs:\n  - path: /x\n    listen: [{port: 80, afterr: 1s}]\n")
             .unwrap_err();
         assert!(error.starts_with("[0].programs[0].listen[0].afterr: unknown field `afterr`"), "{error}");

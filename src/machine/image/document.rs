@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 /// Reads one YAML document.
 ///
 /// # Errors
-/// A sentence with the line.
+/// Syntax errors include the line number.
 pub fn read(text: &str) -> Result<Value, String> {
     let mut reader = Reader { parser: Parser::new_from_str(text) };
     loop {

@@ -1,4 +1,4 @@
-//! What a file with an execute bit does when it is run.
+//! Executable files in images: shells, Unix tools and catalogue programs.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::spec::ProgramSpec;
 
-/// The family of a shell; they differ in texts and in when they replace themselves by a command.
+/// A shell dialect. Dialects differ in their messages and in when they `exec` a command instead of forking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Dialect {
@@ -19,11 +19,11 @@ pub enum Dialect {
     Ash,
 }
 
-/// Whose tools an image carries; they differ in texts.
+/// The implementation of an image's Unix tools. Flavours differ in their messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Flavour {
-    /// One binary with many names.
+    /// The busybox multi-call binary.
     Busybox,
     /// GNU coreutils, grep, procps.
     Gnu,
@@ -34,22 +34,19 @@ pub enum Flavour {
 pub struct Tool {
     /// `ls`
     pub name: Arc<str>,
-    /// Whose.
     pub flavour: Flavour,
 }
 
 /// What runs when a file is executed.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Executable {
-    /// A shell.
     Shell(Dialect),
-    /// A Unix tool.
     Tool(Tool),
     /// A program of the catalogue.
     Program(Arc<ProgramSpec>),
 }
 
-/// Tools that both families have, as far as podlab models them; `sh` is named by the image's shell.
+/// Modelled tools of both flavours. `sh` comes from the image's `shell`.
 const COMMON: &[&str] = &[
     "[",
     "awk",
@@ -131,22 +128,22 @@ const COMMON: &[&str] = &[
     "yes",
 ];
 
-/// What busybox has besides.
+/// Additional tools in busybox.
 const BUSYBOX: &[&str] = &[
     "free", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep", "pidof", "ping", "pkill", "ps", "top",
     "wget",
 ];
 
-/// What a slim image with GNU tools has besides.
+/// Additional tools in a slim GNU image.
 const GNU: &[&str] = &["getent", "join"];
 
 impl Flavour {
     /// The tools that an image of this family has.
     pub fn tools(self) -> impl Iterator<Item = &'static str> {
-        let own = match self {
+        let extra = match self {
             Self::Busybox => BUSYBOX,
             Self::Gnu => GNU,
         };
-        COMMON.iter().chain(own).copied()
+        COMMON.iter().chain(extra).copied()
     }
 }

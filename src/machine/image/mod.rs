@@ -1,8 +1,7 @@
-//! Images: what a container starts from, kept as data in `assets/images/`.
+//! Container images, defined as data in `assets/images/`.
 //!
-//! An image of the catalogue names its files and its *programs*; a program is described by what it does (when it
-//! listens, what it answers, how it takes signals, what it uses) and never by code. A scenario may lay its own images
-//! over the catalogue with [`Catalogue::overlay`].
+//! A catalogue image lists its files and its *programs*. A program is a description of behaviour (ports, responses, signal
+//! handling, resource usage), never code. A scenario can add or replace images with [`Catalogue::overlay`].
 //!
 //! **Not modelled.** Layers with content of their own, architectures, building.
 

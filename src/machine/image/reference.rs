@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-/// An image name taken apart.
+/// A parsed image reference.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Reference {
     /// `docker.io`
@@ -18,7 +18,7 @@ pub struct Reference {
 }
 
 impl Reference {
-    /// Takes a name apart.
+    /// Parses and normalizes an image name.
     ///
     /// # Errors
     /// The text of `reference.ParseNormalizedNamed`.
@@ -45,7 +45,7 @@ impl Reference {
         if repository.to_lowercase() != repository {
             return Err(format!("invalid reference format: repository name ({repository}) must be lowercase"));
         }
-        let is_word = |part: &str| {
+        let is_valid_component = |part: &str| {
             part.starts_with(|first: char| first.is_ascii_alphanumeric())
                 && part.ends_with(|last: char| last.is_ascii_alphanumeric())
                 && part.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'))
@@ -58,7 +58,7 @@ impl Reference {
                 .strip_prefix("sha256:")
                 .is_some_and(|hex| hex.len() == 64 && hex.chars().all(|c| c.is_ascii_hexdigit()))
         });
-        if !repository.split('/').all(is_word) || !tag_is_good || !digest_is_good {
+        if !repository.split('/').all(is_valid_component) || !tag_is_good || !digest_is_good {
             return Err("invalid reference format".to_owned());
         }
         let tag = tag.or_else(|| digest.is_none().then(|| "latest".to_owned()));

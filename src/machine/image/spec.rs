@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::executable::{Dialect, Flavour};
-pub use super::units::{Bytes, Span, Template, parse_bytes, parse_cpu, parse_span};
+pub use super::units::{Bytes, Span, Template, parse_bytes, parse_cpu, parse_duration};
 use crate::data::Kept;
 use crate::signal::Signal;
 
@@ -21,7 +21,7 @@ use crate::signal::Signal;
 pub struct ImageSpec {
     /// `nginx`, `podlab/web`, `registry.k8s.io/pause`.
     pub name: String,
-    /// What it is, in a sentence.
+    /// A one-sentence description.
     pub about: String,
     /// Other names of the same repository: `k8s.gcr.io/pause`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -30,11 +30,11 @@ pub struct ImageSpec {
     pub tags: Vec<String>,
     /// Compressed size in bytes.
     pub size: u64,
-    /// The only processor that it was built for (`arm64`); absent: there is a build for every node. A node with another one pulls it
-    /// all the same and fails when it runs it.
+    /// The only CPU architecture that the image is built for (`arm64`); all when absent. A node with another architecture pulls
+    /// the image but fails to run it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub architecture: Option<String>,
-    /// Whether a pull needs credentials: user name and password that the registry accepts.
+    /// The user name and password required to pull the image; none when absent.
     pub credentials: Option<Login>,
     /// `USER`
     pub user: String,
@@ -50,11 +50,11 @@ pub struct ImageSpec {
     pub stop_signal: Option<Signal>,
     /// `EXPOSE`
     pub expose: Vec<u16>,
-    /// What `/bin/sh` is; an image without one has no shell at all.
+    /// The dialect of `/bin/sh`; the image has no shell when absent.
     pub shell: Option<Dialect>,
     /// Whether `/bin/bash` is there too.
     pub bash: bool,
-    /// Whose tools are in `/bin`; an image without them has none.
+    /// The flavour of the Unix tools in `/bin`; none when absent.
     pub tools: Option<Flavour>,
     /// Tools beyond the usual set, or the only ones when `tools` is absent: `curl`, `nslookup`, `/usr/local/bin/redis-cli`.
     pub extra_tools: Vec<String>,
@@ -82,7 +82,7 @@ pub struct Login {
 pub enum FileSpec {
     /// A text file with permissions 644.
     Text(String),
-    /// A file with more to say.
+    /// A file with a mode and an owner.
     Full(FullFileSpec),
 }
 
@@ -90,7 +90,7 @@ pub enum FileSpec {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct FullFileSpec {
-    /// What is in it.
+    /// The content of the file.
     pub text: String,
     /// `"755"` makes a script executable.
     pub mode: String,
@@ -102,82 +102,82 @@ pub struct FullFileSpec {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ProgramSpec {
-    /// Where it lies: `/usr/sbin/nginx`.
+    /// The path of the executable: `/usr/sbin/nginx`.
     pub path: String,
     /// Lines written after its start.
     pub log: Vec<LogSpec>,
     /// Whether it then replaces itself by the command in its arguments, as `exec "$@"` in a script.
     pub then_arguments: bool,
-    /// The command that arguments beginning with a dash are for, as `redis-server`: scripts in front of servers put it there.
+    /// The command to prepend when the first argument starts with a dash, as entrypoint scripts do: `redis-server`.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub options_for: String,
     /// Ports it listens on.
     pub listen: Vec<ListenSpec>,
-    /// How it takes signals; a signal that is not named has its default action (which PID 1 does not feel).
+    /// Signal handlers. Other signals have their default action, which PID 1 ignores.
     pub signals: BTreeMap<Signal, ReactionSpec>,
-    /// Its memory.
+    /// Memory usage.
     pub memory: MemorySpec,
-    /// Its use of the processor.
+    /// CPU usage.
     pub cpu: CpuSpec,
-    /// When it ends by itself.
+    /// Makes the program exit after some time.
     pub ends: Option<EndSpec>,
     /// Template: one line per answered request.
     pub request_log: Option<String>,
-    /// Whether it collects orphans when it is PID 1.
+    /// Whether it reaps orphaned processes when it is PID 1.
     pub reaps: bool,
-    /// What it keeps and how it is asked: `redis` makes it a Redis server that reads its own options and files, listens and takes signals;
-    /// of the rest of its description only the memory at the start and the use of the processor count.
+    /// Makes the program a data server: with `redis` it reads its own options and files, listens and handles signals as Redis
+    /// does. Of the other fields only the initial memory and the CPU usage apply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keeps: Option<Kept>,
-    /// The part of a cluster that it is: podlab runs the logic of `metrics-server` while the program runs.
+    /// The cluster component that the program stands for: podlab runs the logic of `metrics-server` while the program runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub component: Option<String>,
-    /// What it does instead when one of its arguments is one of these, as `agnhost netexec`; the first such argument counts.
+    /// Alternative behaviours selected by an argument, as in `agnhost netexec`; the first matching argument wins.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub subcommands: BTreeMap<String, ProgramSpec>,
-    /// Why it does not start, by a template that must not be empty: variables that must be set.
+    /// Environment variables that must be set and non-empty for the program to start.
     pub requires_env: Vec<RequiredEnv>,
-    /// The server that it connects to before it begins; it ends when nobody answers there.
+    /// A server that the program connects to at startup; it exits if the connection fails.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub needs: Option<NeedSpec>,
-    /// What it tells the same program that already runs, before it ends: `nginx -s quit`.
+    /// Makes the program signal its running instance and exit, as `nginx -s quit` does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tells: Option<TellSpec>,
 }
 
-/// A server that must be there.
+/// A server that must be reachable at startup.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct NeedSpec {
-    /// Template of a name and a port: `${env:DB_HOST:-db}:5432`; none is needed where it is empty.
+    /// Template of host and port: `${env:DB_HOST:-db}:5432`. An empty result skips the check.
     pub server: String,
-    /// Template: what it says when nobody answers there, to standard error.
+    /// Template: printed to standard error if the connection fails.
     pub message: String,
-    /// Its exit code then.
+    /// The exit code if the connection fails.
     pub exit: i32,
 }
 
-/// Signals for the same program that already runs.
+/// Signals that a control command sends to the running instance of the program.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct TellSpec {
-    /// The signal for each word that may be its last argument.
+    /// The signal for each accepted value of the last argument.
     pub signals: BTreeMap<String, Signal>,
-    /// Template: what it says of any other word, to standard error; it ends with 1.
+    /// Template: printed to standard error for any other argument; the exit code is 1.
     pub unknown: String,
-    /// Template: the same when the program does not run.
+    /// Template: printed to standard error if no instance is running; the exit code is 1.
     pub missing: String,
 }
 
-/// A variable without which the program ends at once.
+/// An environment variable without which the program exits at once.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct RequiredEnv {
-    /// Any of these will do.
+    /// Variable names, of which at least one must be set.
     pub any_of: Vec<String>,
-    /// What it says then, to standard error.
+    /// Printed to standard error if none is set.
     pub message: String,
-    /// Its exit code then.
+    /// The exit code if none is set.
     pub exit: i32,
 }
 
@@ -187,7 +187,7 @@ pub struct RequiredEnv {
 pub struct LogSpec {
     /// How long after the start.
     pub after: Span,
-    /// Template.
+    /// Template of the line.
     pub text: String,
     /// Whether it goes to standard error.
     pub stderr: bool,
@@ -197,45 +197,47 @@ pub struct LogSpec {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ListenSpec {
-    /// Template that ends in a number: `80`, `${arg:listen:-:5678}`; with `127.0.0.1:` before it, only the Pod itself is heard.
+    /// Template that ends in a port number: `80`, `${arg:listen:-:5678}`. With the prefix `127.0.0.1:` only the Pod itself can
+    /// connect.
     pub port: Template,
     /// How long after the start; a duration or a template of one.
     pub after: Template,
-    /// What it answers over HTTP, first match first; none means a bare TCP server.
+    /// HTTP routes; the first match wins. None means a bare TCP server.
     pub routes: Vec<RouteSpec>,
-    /// The folder whose files are served when no route matches, a template; a relative one begins where the program was started.
+    /// Template of the directory whose files are served when no route matches; a relative path starts at the working directory.
     pub document_root: Option<Template>,
-    /// What it says of a file that is not there; nginx' page when absent.
+    /// The body of the 404 response for a missing file; nginx's page when absent.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub not_found: Option<String>,
-    /// How many requests it works on at a time, a number or a template of one; the others wait. Any number when absent or empty.
+    /// Maximum concurrent requests, a number or a template of one; further requests wait. Unlimited when absent or empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub capacity: Option<Template>,
-    /// How many may wait, likewise; who comes then is answered 503. Any number when absent or empty.
+    /// Maximum waiting requests, a number or a template of one; further requests get 503. Unlimited when absent or empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub queue: Option<Template>,
-    /// After about so many requests it closes a connection that is kept, a number or a template of one. Never when absent or empty.
+    /// Closes a keep-alive connection after about this many requests, a number or a template of one. Never when absent or
+    /// empty.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keepalive_requests: Option<Template>,
-    /// It is an admission webhook: the file with its rules, which it reads again for every review. What is posted and no route
-    /// answers is taken to be a review.
+    /// Makes the port an admission webhook: the path of its rules file, which is read again for every review. A POST that
+    /// matches no route is treated as an AdmissionReview.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admission: Option<String>,
 }
 
-/// What is answered on some paths.
+/// An HTTP route and its response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct RouteSpec {
-    /// A path, or the beginning of paths when it ends in `*`.
+    /// A path, or a path prefix if it ends in `*`.
     pub path: String,
     /// Only this method.
     pub method: Option<String>,
-    /// The status.
+    /// The HTTP status; a number or a template of one.
     pub status: Template,
-    /// Template.
+    /// Template of the response body.
     pub body: String,
-    /// Headers, templates.
+    /// Response headers; the values are templates.
     pub headers: BTreeMap<String, String>,
     /// How long an answer takes; a duration or a template of one.
     pub latency: Template,
@@ -249,9 +251,9 @@ pub struct RouteSpec {
     /// From this long after the start there is no answer at all: the program hangs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hangs_after: Option<Template>,
-    /// Makes the program end with this code after answering.
+    /// Makes the program exit with this code after responding.
     pub exit: Option<i32>,
-    /// Memory this request takes and keeps.
+    /// Memory leaked by each request.
     pub leaks: Bytes,
 }
 
@@ -274,23 +276,23 @@ impl Default for RouteSpec {
     }
 }
 
-/// How a program takes a signal.
+/// A signal handler.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ReactionSpec {
     /// Lines written at once, templates.
     pub log: Vec<String>,
-    /// It ends with this code; absent: it lives on.
+    /// The exit code; the program keeps running when absent.
     pub exit: Option<i32>,
-    /// How long the end takes; a duration or a template of one.
+    /// The delay before the exit; a duration or a template of one.
     pub after: Template,
-    /// Whether it first answers the requests under way, and takes no new ones.
+    /// Whether the program finishes its in-flight requests before it exits, and accepts no new ones.
     pub drain: bool,
     /// While draining, new requests are still answered.
     pub keep_listening: bool,
     /// The drain is cut off after this long; a duration or a template of one.
     pub drain_timeout: Option<Template>,
-    /// Lines written at the end, templates.
+    /// Lines written just before the exit, templates.
     pub last_log: Vec<String>,
 }
 
@@ -300,13 +302,13 @@ pub struct ReactionSpec {
 pub struct MemorySpec {
     /// At the start; bytes or a template of them.
     pub start: Template,
-    /// Where it grows to; absent: it stays.
+    /// The size that memory grows to; constant when absent.
     pub grow_to: Option<Template>,
-    /// How long that takes, evenly.
+    /// The duration of the growth, which is linear.
     pub over: Template,
-    /// When the growth begins.
+    /// How long after the start the growth begins.
     pub after: Template,
-    /// While a request is under way.
+    /// Additional memory for each in-flight request.
     pub per_request: Bytes,
 }
 
@@ -322,17 +324,17 @@ impl Default for MemorySpec {
     }
 }
 
-/// Use of the processor.
+/// CPU usage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct CpuSpec {
-    /// Thousandths of a processor, always; a number or a template of one, `250m` and `2` are understood.
+    /// Constant usage, as a CPU quantity (`250m`, `2`) or a template of one.
     pub idle: Template,
-    /// Processor time per request.
+    /// CPU time per request.
     pub per_request: Span,
 }
 
-/// The end of a program that ends by itself.
+/// A scheduled exit.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct EndSpec {
@@ -340,6 +342,6 @@ pub struct EndSpec {
     pub after: Template,
     /// The exit code; a number or a template of one.
     pub exit: Template,
-    /// Lines written before, to standard error, templates.
+    /// Lines written to standard error before the exit, templates.
     pub log: Vec<String>,
 }

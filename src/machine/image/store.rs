@@ -1,4 +1,4 @@
-//! The images that lie on one machine, and the pulls under way.
+//! One machine's image store and its image pulls.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -8,25 +8,20 @@ use super::reference::Reference;
 use crate::cri::{Credentials, PullId, Registries, RegistryState};
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
-/// Asking a registry for a manifest takes this long; the order of magnitude of public registries.
-const RESOLVE: SimDuration = SimDuration::from_millis(350);
+/// The time to fetch a manifest; typical of public registries.
+const RESOLVE_DURATION: SimDuration = SimDuration::from_millis(350);
 /// How long the dialer waits for a registry that does not answer. Source: containerd's resolver uses a 30 s dialer.
 const DIAL_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 
-/// A pull under way or waiting for its turn.
+/// A running or queued pull.
 #[derive(Clone, Debug)]
 pub struct Pull {
-    /// Its id.
     pub id: PullId,
-    /// What is pulled.
     pub reference: Reference,
-    /// What may be shown to the registry.
+    /// Credentials to offer to the registry.
     pub credentials: Vec<Credentials>,
-    /// When it was asked for.
-    pub asked_at: SimTime,
-    /// When it began.
-    pub began_at: SimTime,
-    /// Who asked.
+    pub requested_at: SimTime,
+    pub started_at: SimTime,
     pub cause: CauseId,
 }
 
@@ -36,7 +31,6 @@ pub struct Store {
     images: BTreeMap<String, Arc<Image>>,
     /// Pulls that wait behind another one.
     pub waiting: VecDeque<Pull>,
-    /// Pulls under way.
     pub running: Vec<Pull>,
 }
 
@@ -54,59 +48,65 @@ impl Store {
         }
     }
 
-    /// Puts an image on the machine; says whether it is new.
+    /// Returns whether the image is new.
     pub fn insert(&mut self, image: Arc<Image>) -> bool {
         self.images.insert(image.reference.to_string(), image).is_none()
     }
 
-    /// Takes an image off the machine.
     pub fn remove(&mut self, name: &str) -> Option<Arc<Image>> {
         let key = self.get(name)?.reference.to_string();
         self.images.remove(&key)
     }
 
-    /// All images on the machine.
     pub fn iter(&self) -> impl Iterator<Item = &Arc<Image>> {
         self.images.values()
     }
 
-    /// How long a pull that begins now will take until it is known how it ended.
+    /// The time until a pull that starts now succeeds or fails. `speed` is in bytes per second.
     #[must_use]
-    pub fn duration(&self, pull: &Pull, catalogue: &Catalogue, registries: &Registries, speed: u64) -> SimDuration {
+    pub fn pull_duration(
+        &self,
+        pull: &Pull,
+        catalogue: &Catalogue,
+        registries: &Registries,
+        speed: u64,
+    ) -> SimDuration {
         let state = registries.get(pull.reference.registry.as_str()).copied().unwrap_or_default();
         let Some(image) = catalogue.get(&pull.reference) else {
-            return if state == RegistryState::TimesOut { DIAL_TIMEOUT } else { RESOLVE };
+            return if state == RegistryState::TimesOut { DIAL_TIMEOUT } else { RESOLVE_DURATION };
         };
-        let is_here = self.images.contains_key(&image.reference.to_string());
+        let is_present = self.images.contains_key(&image.reference.to_string());
         let speed = match state {
             RegistryState::TimesOut => return DIAL_TIMEOUT,
-            RegistryState::Down | RegistryState::RateLimited => return RESOLVE,
+            RegistryState::Down | RegistryState::RateLimited => return RESOLVE_DURATION,
             RegistryState::Slow(percent) => (speed * percent / 100).max(1),
             RegistryState::Reachable | RegistryState::Private => speed.max(1),
         };
-        if is_here || login_fails(pull, image, state) {
-            return RESOLVE;
+        if is_present || login_fails(pull, image, state) {
+            return RESOLVE_DURATION;
         }
         let transfer = u128::from(image.info.size) * 1_000_000 / u128::from(speed);
-        RESOLVE + SimDuration::from_micros(u64::try_from(transfer).unwrap_or(u64::MAX))
+        RESOLVE_DURATION + SimDuration::from_micros(u64::try_from(transfer).unwrap_or(u64::MAX))
     }
 
-    /// How a pull ends.
-    ///
-    /// # Errors
-    /// containerd's text.
-    pub fn outcome(&self, pull: &Pull, catalogue: &Catalogue, registries: &Registries) -> Result<Arc<Image>, String> {
+    /// The pulled image, or containerd's error message.
+    pub fn pull_result(
+        &self,
+        pull: &Pull,
+        catalogue: &Catalogue,
+        registries: &Registries,
+    ) -> Result<Arc<Image>, String> {
         let full = pull.reference.to_string();
-        let failed = |code: &str, why: String| {
+        let failed = |code: &str, reason: String| {
             let whole =
-                format!("failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\": {why}");
+                format!("failed to pull and unpack image \"{full}\": failed to resolve reference \"{full}\": {reason}");
             Err(format!("rpc error: code = {code} desc = {whole}"))
         };
         let registry = pull.reference.registry.as_str();
         let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
         let tag = pull.reference.digest.as_ref().or(pull.reference.tag.as_ref()).map_or("latest", String::as_str);
         let url = format!("https://{host}/v2/{}/manifests/{tag}", pull.reference.repository);
-        let dial = |why: String| failed("Unknown", format!("failed to do request: Head \"{url}\": {why}"));
+        let dial = |reason: String| failed("Unknown", format!("failed to do request: Head \"{url}\": {reason}"));
         let state = registries.get(registry).copied().unwrap_or_default();
         match state {
             RegistryState::Down => return dial(format!("dial tcp: lookup {host}: no such host")),
@@ -137,15 +137,15 @@ impl Store {
 const DENIED: &str = "pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed";
 
 fn login_fails(pull: &Pull, image: &Image, state: RegistryState) -> bool {
-    let is_known = pull.credentials.iter().any(|shown| *shown.registry == *pull.reference.registry);
-    if state == RegistryState::Private && !is_known {
+    let has_credentials = pull.credentials.iter().any(|offered| *offered.registry == *pull.reference.registry);
+    if state == RegistryState::Private && !has_credentials {
         return true;
     }
     image.spec.credentials.as_ref().is_some_and(|login| {
-        !pull.credentials.iter().any(|shown| {
-            *shown.registry == *pull.reference.registry
-                && *shown.username == *login.username
-                && *shown.password == *login.password
+        !pull.credentials.iter().any(|offered| {
+            *offered.registry == *pull.reference.registry
+                && *offered.username == *login.username
+                && *offered.password == *login.password
         })
     })
 }

@@ -1,16 +1,16 @@
-//! Spans of time, numbers of bytes and templates, as the catalogue writes them; read without floats.
+//! Durations, byte sizes and templates in catalogue files, parsed without floating point.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use podlab_engine::SimDuration;
 
-/// A text with places to fill in; numbers are taken as text.
+/// A string with `${…}` placeholders; numbers are accepted as strings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Template(pub String);
 
-/// A span of time, written `200ms`, `5s`, `2m`, `1m30s`.
+/// A duration, written `200ms`, `5s`, `2m`, `1m30s`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, JsonSchema)]
 #[schemars(with = "String")]
 pub struct Span(pub SimDuration);
@@ -22,7 +22,7 @@ pub struct Bytes(pub u64);
 
 /// Reads `1m30s`, `200ms`, `5` (seconds).
 #[must_use]
-pub fn parse_span(text: &str) -> Option<SimDuration> {
+pub fn parse_duration(text: &str) -> Option<SimDuration> {
     let mut rest = text.trim();
     let mut total = 0u64;
     if rest.is_empty() {
@@ -81,7 +81,7 @@ pub fn parse_bytes(text: &str) -> Option<u64> {
     scaled(number, unit)
 }
 
-/// Reads thousandths of a processor: `250m`, `2`, `0.5`.
+/// Parses a CPU quantity into millicores: `250m`, `2`, `0.5`.
 #[must_use]
 pub fn parse_cpu(text: &str) -> Option<u64> {
     match text.trim().strip_suffix('m') {
@@ -126,8 +126,8 @@ impl<'de> Deserialize<'de> for Template {
 impl<'de> Deserialize<'de> for Span {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = from.deserialize_any(TextVisitor)?;
-        let wrong = || serde::de::Error::custom(format!("`{text}` is no duration; write it like 200ms, 5s, 1m30s"));
-        parse_span(&text).map(Self).ok_or_else(wrong)
+        let invalid = || serde::de::Error::custom(format!("`{text}` is no duration; write it like 200ms, 5s, 1m30s"));
+        parse_duration(&text).map(Self).ok_or_else(invalid)
     }
 }
 
@@ -140,8 +140,9 @@ impl Serialize for Span {
 impl<'de> Deserialize<'de> for Bytes {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = from.deserialize_any(TextVisitor)?;
-        let wrong = || serde::de::Error::custom(format!("`{text}` is no number of bytes; write it like 512, 10Mi, 1G"));
-        parse_bytes(&text).map(Self).ok_or_else(wrong)
+        let invalid =
+            || serde::de::Error::custom(format!("`{text}` is no number of bytes; write it like 512, 10Mi, 1G"));
+        parse_bytes(&text).map(Self).ok_or_else(invalid)
     }
 }
 
@@ -156,10 +157,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_and_sizes_are_read_without_floats() {
-        assert_eq!(parse_span("1m30s"), Some(SimDuration::from_secs(90)));
-        assert_eq!(parse_span("0.5"), Some(SimDuration::from_millis(500)));
-        assert_eq!(parse_span("soon"), None);
+    fn durations_and_sizes_are_parsed_without_floats() {
+        assert_eq!(parse_duration("1m30s"), Some(SimDuration::from_secs(90)));
+        assert_eq!(parse_duration("0.5"), Some(SimDuration::from_millis(500)));
+        assert_eq!(parse_duration("soon"), None);
         assert_eq!(parse_bytes("10Mi"), Some(10 << 20));
         assert_eq!(parse_cpu("1.5"), Some(1_500));
     }

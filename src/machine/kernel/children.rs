@@ -1,15 +1,15 @@
-//! Commands that a tool starts: `xargs`, `timeout`, `find -exec`, `awk`.
+//! Child processes started by tools: `xargs`, `timeout`, `find -exec`, `awk`.
 
 use super::Kernel;
 use super::container::Environment;
+use super::cpu::FORK_COST;
 use super::descriptor::OpenId;
-use super::process::{Ending, HostPid, Life, Process};
-use super::processor::FORK_COST;
+use super::process::{ExitStatus, HostPid, Process, ProcessState};
 use crate::fs::Errno;
 
 impl Kernel<'_> {
-    /// Starts a command as a child of a tool. It inherits the standard streams, or what is given in their place; the references
-    /// are handed over, also when it fails.
+    /// Starts a command as a child of a tool. It inherits the standard streams unless `streams` overrides them. Takes over the
+    /// references in `streams`, even on failure.
     ///
     /// # Errors
     /// As [`Kernel::find_command`], and [`Errno::Again`] when there are too many processes.
@@ -20,14 +20,14 @@ impl Kernel<'_> {
         env: Environment,
         streams: &[(i32, OpenId)],
     ) -> Result<HostPid, Errno> {
-        self.use_processor(parent, FORK_COST);
+        self.charge_cpu(parent, FORK_COST);
         let child = self.spawn_command(parent, argv, env).inspect_err(|_| {
             streams.iter().for_each(|(_, open)| self.release(*open));
         })?;
         let Some(process) = self.sandbox.processes.get_mut(&child) else { return Err(Errno::NoProcess) };
         let mut closed: Vec<OpenId> = Vec::new();
-        let own = std::mem::take(&mut process.descriptors);
-        for (number, open) in own {
+        let inherited = std::mem::take(&mut process.descriptors);
+        for (number, open) in inherited {
             let is_kept = number <= 2 && !streams.iter().any(|(other, _)| *other == number);
             if is_kept {
                 process.descriptors.insert(number, open);
@@ -40,20 +40,20 @@ impl Kernel<'_> {
         Ok(child)
     }
 
-    /// How a child has ended, if it has; it is then out of the table.
-    pub fn ended_child(&mut self, child: HostPid) -> Option<Ending> {
-        match self.sandbox.processes.get(&child).map(|process| process.life) {
-            Some(Life::Zombie(ending)) => {
-                self.forget(child);
-                Some(ending)
+    /// If the child has exited, reaps it and returns its status.
+    pub fn try_wait(&mut self, child: HostPid) -> Option<ExitStatus> {
+        match self.sandbox.processes.get(&child).map(|process| process.state) {
+            Some(ProcessState::Zombie(status)) => {
+                self.reap(child);
+                Some(status)
             }
-            Some(Life::Alive | Life::Stopped) => None,
-            None => Some(Ending::Code(0)),
+            Some(ProcessState::Alive | ProcessState::Stopped) => None,
+            None => Some(ExitStatus::Code(0)),
         }
     }
 
-    /// Keeps something open among the descriptors of a process, so that it is closed with it.
-    pub fn hold(&mut self, host: HostPid, open: OpenId) -> Option<i32> {
+    /// Assigns a free descriptor to an open file, so that it is closed when the process exits.
+    pub fn install_descriptor(&mut self, host: HostPid, open: OpenId) -> Option<i32> {
         let process = self.sandbox.processes.get_mut(&host)?;
         let free = free_descriptor(process);
         process.descriptors.insert(free, open);

@@ -1,38 +1,35 @@
-//! Open files, pipes and what reading and writing them does.
+//! The open file table, pipes, and the `open`, `read` and `write` calls.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::Kernel;
-use super::process::{HostPid, Waiting};
+use super::process::{HostPid, WaitReason};
 use crate::cri::{ContainerId, ExecId, LogStream};
-use crate::fs::view::Found;
+use crate::fs::view::NodeRef;
 use crate::fs::{Errno, View};
 
 /// What Linux lets a pipe hold before the writer waits.
 const PIPE_CAPACITY: usize = 65_536;
 /// How much one read takes at most.
 const READ_MAX: usize = 65_536;
-/// Files that are larger by more than this than what is kept of them read as what is kept.
+/// If a file has more unstored zeros than this, reads return only its stored bytes.
 const ZEROS_MAX: usize = 1 << 20;
 
 /// An entry of the table of open files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct OpenId(pub u64);
 
-/// A pipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PipeId(pub u64);
 
 /// An open file and how many descriptors point at it.
 #[derive(Clone, Debug)]
 pub struct OpenFile {
-    /// What it is.
     pub kind: OpenKind,
     references: u32,
 }
 
-/// What can be open.
 #[derive(Clone, Debug)]
 pub enum OpenKind {
     /// `/dev/null`
@@ -41,9 +38,9 @@ pub enum OpenKind {
     Zero,
     /// The log of a container.
     Log(ContainerId, LogStream),
-    /// What an exec gives back.
+    /// The output of an exec.
     Capture(ExecId, LogStream),
-    /// Bytes that were there from the start: a here-document, the input of an exec.
+    /// Fixed input and the read offset: a here-document, the stdin of an exec.
     Text(Arc<[u8]>, usize),
     /// The reading end of a pipe.
     PipeRead(PipeId),
@@ -51,16 +48,13 @@ pub enum OpenKind {
     PipeWrite(PipeId),
     /// A terminal, both ways.
     Terminal(PipeId),
-    /// A file.
     File(FileHandle),
 }
 
-/// A file that is open.
 #[derive(Clone, Debug)]
 pub struct FileHandle {
-    /// Who opened it.
+    /// The container of the process that opened it.
     pub container: ContainerId,
-    /// As whom.
     pub user: u32,
     /// Its absolute path. A file that is replaced while it is open is followed by its name, unlike on Linux.
     pub path: Arc<str>,
@@ -78,41 +72,36 @@ pub struct Pipe {
     writers: u32,
 }
 
-/// How a file is opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mode {
+pub enum OpenMode {
     /// `<`
     Read,
     /// `>`
     Write,
-    /// `>` after `set -C`: only what is not there yet.
-    New,
+    /// `>` after `set -C`: fails if the file exists.
+    NoClobber,
     /// `>>`
     Append,
     /// `<>`
     ReadWrite,
 }
 
-/// What a read brought.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Read {
-    /// Bytes.
+pub enum ReadOutcome {
     Bytes(Vec<u8>),
-    /// Nothing more will come.
-    End,
+    Eof,
     /// Endless zeros (`/dev/zero`).
     Zeros,
-    /// Look again when this pipe has changed.
-    Wait(PipeId),
+    /// Retry when this pipe changes.
+    WouldBlock(PipeId),
 }
 
-/// What became of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wrote {
-    /// So many bytes were taken.
+pub enum WriteOutcome {
+    /// The number of bytes written.
     Bytes(usize),
-    /// Look again when this pipe has changed.
-    Wait(PipeId),
+    /// Retry when this pipe changes.
+    WouldBlock(PipeId),
 }
 
 impl Kernel<'_> {
@@ -123,25 +112,25 @@ impl Kernel<'_> {
             OpenKind::PipeWrite(pipe) => self.sandbox.pipes.get_or_insert_with(pipe, Default::default).writers += 1,
             _ => {}
         }
-        let id = OpenId(self.shared.number());
+        let id = OpenId(self.shared.allocate_id());
         self.sandbox.open.insert(id, OpenFile { kind, references: 1 });
         id
     }
 
     /// A new pipe: its reading and its writing end.
     pub fn pipe(&mut self) -> (OpenId, OpenId) {
-        let pipe = PipeId(self.shared.number());
+        let pipe = PipeId(self.shared.allocate_id());
         (self.open_kind(OpenKind::PipeRead(pipe)), self.open_kind(OpenKind::PipeWrite(pipe)))
     }
 
-    /// One more descriptor points at `id`.
+    /// Increments the reference count.
     pub fn retain(&mut self, id: OpenId) {
         if let Some(open) = self.sandbox.open.get_mut(&id) {
             open.references += 1;
         }
     }
 
-    /// One descriptor fewer points at `id`; the last one closes it.
+    /// Decrements the reference count, and closes the file at zero.
     pub fn release(&mut self, id: OpenId) {
         let Some(open) = self.sandbox.open.get_mut(&id) else { return };
         open.references -= 1;
@@ -162,9 +151,9 @@ impl Kernel<'_> {
         self.wake_pipe(pipe);
     }
 
-    /// Everybody who waits for `pipe` looks again.
+    /// Wakes all processes blocked on `pipe`.
     pub(super) fn wake_pipe(&mut self, pipe: PipeId) {
-        let waits = |process: &&super::Process| process.waiting == Waiting::Pipe(pipe);
+        let waits = |process: &&super::Process| process.waiting == WaitReason::Pipe(pipe);
         let waiting: Vec<HostPid> = self.sandbox.processes.values().filter(waits).map(|process| process.host).collect();
         for process in waiting {
             self.sandbox.make_ready(process);
@@ -172,10 +161,7 @@ impl Kernel<'_> {
     }
 
     /// Opens `path` (absolute) for a process of `container`.
-    ///
-    /// # Errors
-    /// As `open` does.
-    pub fn open_path(&mut self, opener: HostPid, path: &str, mode: Mode) -> Result<OpenId, Errno> {
+    pub fn open_path(&mut self, opener: HostPid, path: &str, mode: OpenMode) -> Result<OpenId, Errno> {
         let Some(process) = self.sandbox.processes.get(&opener) else { return Err(Errno::NoProcess) };
         let (Some(container), user, umask) = (process.container, process.user, process.umask) else {
             return Err(Errno::NotFound);
@@ -183,27 +169,27 @@ impl Kernel<'_> {
         match path {
             "/dev/null" => return Ok(self.open_kind(OpenKind::Null)),
             "/dev/zero" => return Ok(self.open_kind(OpenKind::Zero)),
-            "/dev/stdin" => return self.open_again(opener, 0),
-            "/dev/stdout" => return self.open_again(opener, 1),
-            "/dev/stderr" => return self.open_again(opener, 2),
+            "/dev/stdin" => return self.dup_from(opener, 0),
+            "/dev/stdout" => return self.dup_from(opener, 1),
+            "/dev/stderr" => return self.dup_from(opener, 2),
             _ => {}
         }
         if let Some(descriptor) = path.strip_prefix("/dev/fd/").and_then(|number| number.parse().ok()) {
-            return self.open_again(opener, descriptor);
+            return self.dup_from(opener, descriptor);
         }
         if let Some((target, descriptor)) = self.proc_descriptor(opener, path) {
-            return self.open_again(target, descriptor);
+            return self.dup_from(target, descriptor);
         }
-        if mode == Mode::Read
+        if mode == OpenMode::Read
             && let Some(text) = self.pseudo_file(opener, path)
         {
             return Ok(self.open_kind(OpenKind::Text(text.into_bytes().into(), 0)));
         }
         let Some(mut view) = self.view(container, user) else { return Err(Errno::NotFound) };
         view.umask = umask;
-        prepare(&mut view, path, mode)?;
+        apply_open_mode(&mut view, path, mode)?;
         let path = if self.root.is_empty() { path.into() } else { format!("{}{path}", self.root).into() };
-        let handle = FileHandle { container, user, path, offset: 0, is_append: mode == Mode::Append };
+        let handle = FileHandle { container, user, path, offset: 0, is_append: mode == OpenMode::Append };
         Ok(self.open_kind(OpenKind::File(handle)))
     }
 
@@ -218,7 +204,7 @@ impl Kernel<'_> {
         Some((self.sandbox.find(namespace, pid.parse().ok()?)?.host, descriptor))
     }
 
-    fn open_again(&mut self, owner: HostPid, descriptor: i32) -> Result<OpenId, Errno> {
+    fn dup_from(&mut self, owner: HostPid, descriptor: i32) -> Result<OpenId, Errno> {
         let process = self.sandbox.processes.get(&owner).ok_or(Errno::NotFound)?;
         let id = *process.descriptors.get(&descriptor).ok_or(Errno::NotFound)?;
         self.retain(id);
@@ -226,21 +212,18 @@ impl Kernel<'_> {
     }
 
     /// Reads up to `limit` bytes.
-    ///
-    /// # Errors
-    /// As `read` does.
-    pub fn read(&mut self, id: OpenId, limit: usize) -> Result<Read, Errno> {
+    pub fn read(&mut self, id: OpenId, limit: usize) -> Result<ReadOutcome, Errno> {
         let limit = limit.min(READ_MAX);
         let open = self.sandbox.open.get_mut(&id).ok_or(Errno::BadDescriptor)?;
         match &mut open.kind {
-            OpenKind::Null => Ok(Read::End),
-            OpenKind::Zero => Ok(Read::Zeros),
+            OpenKind::Null => Ok(ReadOutcome::Eof),
+            OpenKind::Zero => Ok(ReadOutcome::Zeros),
             OpenKind::Log(..) | OpenKind::Capture(..) | OpenKind::PipeWrite(_) => Err(Errno::BadDescriptor),
             OpenKind::Text(bytes, offset) => {
                 let end = bytes.len().min(*offset + limit);
-                let piece = bytes[*offset..end].to_vec();
+                let chunk = bytes[*offset..end].to_vec();
                 *offset = end;
-                Ok(if piece.is_empty() { Read::End } else { Read::Bytes(piece) })
+                Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
             }
             OpenKind::PipeRead(pipe) => {
                 let pipe = *pipe;
@@ -257,37 +240,37 @@ impl Kernel<'_> {
         }
     }
 
-    fn read_pipe(&mut self, pipe: PipeId, limit: usize) -> Result<Read, Errno> {
+    fn read_pipe(&mut self, pipe: PipeId, limit: usize) -> Result<ReadOutcome, Errno> {
         let ends = self.sandbox.pipes.get_mut(&pipe).ok_or(Errno::BadDescriptor)?;
         if ends.bytes.is_empty() {
-            return Ok(if ends.writers == 0 { Read::End } else { Read::Wait(pipe) });
+            return Ok(if ends.writers == 0 { ReadOutcome::Eof } else { ReadOutcome::WouldBlock(pipe) });
         }
         let count = ends.bytes.len().min(limit);
-        let piece = ends.bytes.drain(..count).collect();
+        let chunk = ends.bytes.drain(..count).collect();
         self.wake_pipe(pipe);
-        Ok(Read::Bytes(piece))
+        Ok(ReadOutcome::Bytes(chunk))
     }
 
-    fn read_file(&mut self, id: OpenId, handle: &FileHandle, limit: usize) -> Result<Read, Errno> {
+    fn read_file(&mut self, id: OpenId, handle: &FileHandle, limit: usize) -> Result<ReadOutcome, Errno> {
         let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
         let view = View { base: Arc::default(), ..view };
         let bytes = view.read(&handle.path)?;
-        // Zeros that are not kept one by one are read all the same, as long as they are few.
+        // Unstored zeros are read too, up to `ZEROS_MAX`.
         let length = match view.find(&handle.path) {
-            Ok(Found::File(file)) if file.len() <= (bytes.len() + ZEROS_MAX) as u64 => file.len() as usize,
+            Ok(NodeRef::File(file)) if file.len() <= (bytes.len() + ZEROS_MAX) as u64 => file.len() as usize,
             _ => bytes.len(),
         };
         let start = usize::try_from(handle.offset).unwrap_or(usize::MAX).min(length);
         let end = length.min(start.saturating_add(limit));
-        let mut piece = bytes.get(start..end.min(bytes.len())).unwrap_or_default().to_vec();
-        piece.resize(end - start, 0);
+        let mut chunk = bytes.get(start..end.min(bytes.len())).unwrap_or_default().to_vec();
+        chunk.resize(end - start, 0);
         if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
             handle.offset = end as u64;
         }
-        Ok(if piece.is_empty() { Read::End } else { Read::Bytes(piece) })
+        Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
     }
 
-    /// Gives bytes back that were read too far, as the shell's `read` does by reading one byte at a time.
+    /// Pushes back excess input. Real shells get the same effect in `read` by reading one byte at a time.
     pub fn unread(&mut self, id: OpenId, bytes: &[u8]) {
         let Some(open) = self.sandbox.open.get_mut(&id) else { return };
         match &mut open.kind {
@@ -306,24 +289,21 @@ impl Kernel<'_> {
         }
     }
 
-    /// Writes bytes.
-    ///
-    /// # Errors
-    /// As `write` does; [`Errno::BrokenPipe`] comes with a `SIGPIPE` that the caller sees to.
-    pub fn write(&mut self, id: OpenId, bytes: &[u8]) -> Result<Wrote, Errno> {
+    /// On [`Errno::BrokenPipe`] the caller must raise `SIGPIPE`.
+    pub fn write(&mut self, id: OpenId, bytes: &[u8]) -> Result<WriteOutcome, Errno> {
         let open = self.sandbox.open.get_mut(&id).ok_or(Errno::BadDescriptor)?;
         match &mut open.kind {
-            OpenKind::Null | OpenKind::Zero => Ok(Wrote::Bytes(bytes.len())),
+            OpenKind::Null | OpenKind::Zero => Ok(WriteOutcome::Bytes(bytes.len())),
             OpenKind::Text(..) | OpenKind::PipeRead(_) => Err(Errno::BadDescriptor),
             OpenKind::Log(container, stream) => {
                 let (container, stream) = (*container, *stream);
                 self.write_log(container, stream, bytes);
-                Ok(Wrote::Bytes(bytes.len()))
+                Ok(WriteOutcome::Bytes(bytes.len()))
             }
             OpenKind::Capture(exec, stream) => {
                 let (exec, stream) = (*exec, *stream);
                 self.write_session(exec, stream, bytes);
-                Ok(Wrote::Bytes(bytes.len()))
+                Ok(WriteOutcome::Bytes(bytes.len()))
             }
             OpenKind::PipeWrite(pipe) => {
                 let pipe = *pipe;
@@ -332,7 +312,7 @@ impl Kernel<'_> {
             OpenKind::Terminal(id) => {
                 let id = *id;
                 self.write_terminal(id, bytes);
-                Ok(Wrote::Bytes(bytes.len()))
+                Ok(WriteOutcome::Bytes(bytes.len()))
             }
             OpenKind::File(handle) => {
                 let handle = handle.clone();
@@ -343,7 +323,7 @@ impl Kernel<'_> {
                 if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
                     handle.offset = end;
                 }
-                Ok(Wrote::Bytes(bytes.len()))
+                Ok(WriteOutcome::Bytes(bytes.len()))
             }
         }
     }
@@ -361,8 +341,7 @@ impl Kernel<'_> {
         self.shared.disk.used += container.log.bytes - before;
     }
 
-    /// Puts bytes from outside into a pipe. They have come over a network that would have slowed their sender down, so they find
-    /// room always.
+    /// Writes a client's input into a pipe, ignoring its capacity: a real network would apply backpressure instead.
     pub(super) fn push_pipe(&mut self, writing: OpenId, bytes: &[u8]) {
         let Some(OpenFile { kind: OpenKind::PipeWrite(pipe), .. }) = self.sandbox.open.get(&writing) else { return };
         let pipe = *pipe;
@@ -372,28 +351,28 @@ impl Kernel<'_> {
         self.wake_pipe(pipe);
     }
 
-    fn write_pipe(&mut self, pipe: PipeId, bytes: &[u8]) -> Result<Wrote, Errno> {
+    fn write_pipe(&mut self, pipe: PipeId, bytes: &[u8]) -> Result<WriteOutcome, Errno> {
         let ends = self.sandbox.pipes.get_mut(&pipe).ok_or(Errno::BrokenPipe)?;
         if ends.readers == 0 {
             return Err(Errno::BrokenPipe);
         }
-        let room = PIPE_CAPACITY.saturating_sub(ends.bytes.len());
-        if room == 0 && !bytes.is_empty() {
-            return Ok(Wrote::Wait(pipe));
+        let free = PIPE_CAPACITY.saturating_sub(ends.bytes.len());
+        if free == 0 && !bytes.is_empty() {
+            return Ok(WriteOutcome::WouldBlock(pipe));
         }
-        let count = bytes.len().min(room);
+        let count = bytes.len().min(free);
         ends.bytes.extend(&bytes[..count]);
         self.wake_pipe(pipe);
-        Ok(Wrote::Bytes(count))
+        Ok(WriteOutcome::Bytes(count))
     }
 }
 
-/// What opening a file does to it.
-fn prepare(view: &mut View<'_>, path: &str, mode: Mode) -> Result<(), Errno> {
+/// Checks, creates or truncates the file, as `mode` requires.
+fn apply_open_mode(view: &mut View<'_>, path: &str, mode: OpenMode) -> Result<(), Errno> {
     match mode {
-        Mode::Read => view.read(path).map(|_| ()),
-        Mode::New if matches!(view.find(path), Ok(crate::fs::view::Found::File(_))) => Err(Errno::Exists),
-        Mode::Write | Mode::New => view.truncate(path),
-        Mode::Append | Mode::ReadWrite => view.touch(path),
+        OpenMode::Read => view.read(path).map(|_| ()),
+        OpenMode::NoClobber if matches!(view.find(path), Ok(crate::fs::view::NodeRef::File(_))) => Err(Errno::Exists),
+        OpenMode::Write | OpenMode::NoClobber => view.truncate(path),
+        OpenMode::Append | OpenMode::ReadWrite => view.touch(path),
     }
 }

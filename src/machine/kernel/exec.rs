@@ -1,41 +1,37 @@
-//! Commands run inside a container from outside, and people who attach to one: what is written, what is typed, the limit of their
-//! time.
+//! Exec and attach sessions: their input, output and timeouts.
 
 use super::Kernel;
 use super::descriptor::{OpenId, PipeId};
-use super::process::{Ending, HostPid};
-use crate::cri::{ContainerId, ExecId, Happening, LogStream};
+use super::process::{ExitStatus, HostPid};
+use crate::cri::{ContainerId, ExecId, LogStream, MachineEventKind};
 use podlab_engine::{CauseId, SimTime};
 
-/// Where what a person types goes.
+/// Where a client's input goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Inlet {
-    /// Into a pipe, of which this is the writing end.
+pub enum StdinSink {
+    /// The write end of a pipe.
     Pipe(OpenId),
-    /// Into a terminal.
     Terminal(PipeId),
 }
 
-/// How a session is connected with the outside.
+/// How a session is connected to its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Link {
-    /// What is written is kept until the end.
-    Kept,
-    /// What is written is told at once; what is typed goes into the inlet.
-    Live(Option<Inlet>),
+pub enum SessionIo {
+    /// Output is returned when the command exits.
+    Buffered,
+    /// Output is emitted immediately.
+    Streaming(Option<StdinSink>),
     /// To the container's own standard streams.
     Attached {
         /// Whether what is typed reaches the container.
         takes_input: bool,
     },
-    /// Nobody listens any more.
-    Gone,
+    Disconnected,
 }
 
-/// One exec, or one attached person.
+/// An exec or attach session.
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// Where it runs.
     pub container: ContainerId,
     /// Standard output so far.
     pub stdout: Vec<u8>,
@@ -45,20 +41,17 @@ pub struct Session {
     pub output: Vec<u8>,
     /// When it is killed.
     pub deadline: Option<SimTime>,
-    /// How it is connected.
-    pub link: Link,
-    /// Who asked.
+    pub io: SessionIo,
     pub cause: CauseId,
 }
 
 impl Session {
-    /// A session that has written nothing.
     #[must_use]
-    pub fn new(container: ContainerId, deadline: Option<SimTime>, link: Link, cause: CauseId) -> Self {
-        Self { container, stdout: Vec::new(), stderr: Vec::new(), output: Vec::new(), deadline, link, cause }
+    pub fn new(container: ContainerId, deadline: Option<SimTime>, io: SessionIo, cause: CauseId) -> Self {
+        Self { container, stdout: Vec::new(), stderr: Vec::new(), output: Vec::new(), deadline, io, cause }
     }
 
-    fn keep(&mut self, stream: LogStream, bytes: &[u8]) {
+    fn buffer(&mut self, stream: LogStream, bytes: &[u8]) {
         self.output.extend_from_slice(bytes);
         match stream {
             LogStream::Stdout => self.stdout.extend_from_slice(bytes),
@@ -68,67 +61,66 @@ impl Session {
 }
 
 impl Kernel<'_> {
-    /// A process of an exec has written something.
+    /// Buffers or emits the output of a session.
     pub(super) fn write_session(&mut self, exec: ExecId, stream: LogStream, bytes: &[u8]) {
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
-        match session.link {
-            Link::Kept => session.keep(stream, bytes),
-            Link::Live(_) | Link::Attached { .. } => {
+        match session.io {
+            SessionIo::Buffered => session.buffer(stream, bytes),
+            SessionIo::Streaming(_) | SessionIo::Attached { .. } => {
                 let cause = session.cause;
-                self.emit(cause, Happening::ExecOutput { exec, stream, bytes: bytes.into() });
+                self.emit(cause, MachineEventKind::ExecOutput { exec, stream, bytes: bytes.into() });
             }
-            Link::Gone => {}
+            SessionIo::Disconnected => {}
         }
     }
 
-    /// A container has written something: whoever is attached to it sees it.
+    /// Copies container output to all attached sessions.
     pub(super) fn write_attached(&mut self, container: ContainerId, stream: LogStream, bytes: &[u8]) {
-        for exec in self.attached(container) {
+        for exec in self.attached_sessions(container) {
             self.write_session(exec, stream, bytes);
         }
     }
 
-    fn attached(&self, container: ContainerId) -> Vec<ExecId> {
+    fn attached_sessions(&self, container: ContainerId) -> Vec<ExecId> {
         let is_attached =
-            |session: &Session| session.container == container && matches!(session.link, Link::Attached { .. });
+            |session: &Session| session.container == container && matches!(session.io, SessionIo::Attached { .. });
         self.sandbox.execs.iter().filter(|(_, session)| is_attached(session)).map(|(exec, _)| *exec).collect()
     }
 
-    /// Someone attaches to a container.
-    pub fn begin_attach(&mut self, exec: ExecId, container: ContainerId, takes_input: bool, cause: CauseId) {
-        let link = Link::Attached { takes_input };
-        self.sandbox.execs.insert(exec, Session::new(container, None, link, cause));
+    pub fn start_attach(&mut self, exec: ExecId, container: ContainerId, takes_input: bool, cause: CauseId) {
+        let io = SessionIo::Attached { takes_input };
+        self.sandbox.execs.insert(exec, Session::new(container, None, io, cause));
     }
 
-    fn inlet(&self, exec: ExecId) -> Option<Inlet> {
+    fn stdin_sink(&self, exec: ExecId) -> Option<StdinSink> {
         let session = self.sandbox.execs.get(&exec)?;
-        match session.link {
-            Link::Live(inlet) => inlet,
-            Link::Attached { takes_input: true } => self.sandbox.containers.get(&session.container)?.inlet,
+        match session.io {
+            SessionIo::Streaming(stdin_sink) => stdin_sink,
+            SessionIo::Attached { takes_input: true } => self.sandbox.containers.get(&session.container)?.stdin_sink,
             _ => None,
         }
     }
 
-    /// Someone types, or a client sends what its own standard input has.
-    pub fn feed(&mut self, exec: ExecId, bytes: &[u8], cause: CauseId) {
-        match self.inlet(exec) {
-            Some(Inlet::Pipe(open)) => self.push_pipe(open, bytes),
-            Some(Inlet::Terminal(id)) => self.type_in(id, bytes, cause),
+    /// Delivers input from the client.
+    pub fn write_stdin(&mut self, exec: ExecId, bytes: &[u8], cause: CauseId) {
+        match self.stdin_sink(exec) {
+            Some(StdinSink::Pipe(open)) => self.push_pipe(open, bytes),
+            Some(StdinSink::Terminal(id)) => self.terminal_input(id, bytes, cause),
             None => {}
         }
     }
 
-    /// The client's standard input has come to its end.
-    pub fn end_input(&mut self, exec: ExecId) {
+    /// Handles EOF on the client's stdin.
+    pub fn close_stdin(&mut self, exec: ExecId) {
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
-        match &mut session.link {
-            Link::Live(inlet) => {
-                if let Some(Inlet::Pipe(open)) = *inlet {
-                    *inlet = None;
+        match &mut session.io {
+            SessionIo::Streaming(stdin_sink) => {
+                if let Some(StdinSink::Pipe(open)) = *stdin_sink {
+                    *stdin_sink = None;
                     self.release(open);
                 }
             }
-            Link::Attached { takes_input } if *takes_input => {
+            SessionIo::Attached { takes_input } if *takes_input => {
                 *takes_input = false;
                 let container = session.container;
                 self.close_container_input(container, true);
@@ -137,74 +129,79 @@ impl Kernel<'_> {
         }
     }
 
-    /// `stdinOnce`: when the first client has nothing more to say, neither has anybody else.
+    /// Closes the container's stdin pipe; with `only_once`, only if it has `stdinOnce`.
     fn close_container_input(&mut self, container: ContainerId, only_once: bool) {
         let Some(container) = self.sandbox.containers.get_mut(&container) else { return };
         if only_once && !container.config.stdin_once {
             return;
         }
-        if let Some(Inlet::Pipe(open)) = container.inlet.take_if(|inlet| matches!(inlet, Inlet::Pipe(_))) {
+        if let Some(StdinSink::Pipe(open)) =
+            container.stdin_sink.take_if(|stdin_sink| matches!(stdin_sink, StdinSink::Pipe(_)))
+        {
             self.release(open);
         }
     }
 
-    /// The client has closed its connection: nothing is told any more; a terminal hangs up.
+    /// Handles a client disconnect: discards further output and hangs up the terminal.
     pub fn hang_up(&mut self, exec: ExecId, cause: CauseId) {
-        self.end_input(exec);
+        self.close_stdin(exec);
         let Some(session) = self.sandbox.execs.get_mut(&exec) else { return };
-        match std::mem::replace(&mut session.link, Link::Gone) {
-            Link::Live(Some(Inlet::Terminal(id))) => self.hang_up_terminal(id, cause),
-            Link::Attached { .. } => drop(self.sandbox.execs.remove(&exec)),
+        match std::mem::replace(&mut session.io, SessionIo::Disconnected) {
+            SessionIo::Streaming(Some(StdinSink::Terminal(id))) => self.hang_up_terminal(id, cause),
+            SessionIo::Attached { .. } => drop(self.sandbox.execs.remove(&exec)),
             _ => {}
         }
     }
 
-    /// The window of the person has another size: columns, rows.
+    /// Resizes the session's terminal to (columns, rows).
     pub fn resize(&mut self, exec: ExecId, size: (u16, u16), cause: CauseId) {
-        if let Some(Inlet::Terminal(id)) = self.inlet(exec) {
+        if let Some(StdinSink::Terminal(id)) = self.stdin_sink(exec) {
             self.resize_terminal(id, size, cause);
         }
     }
 
     /// The first process of an exec.
     #[must_use]
-    pub fn first_of(&self, exec: ExecId) -> Option<HostPid> {
+    pub fn exec_process(&self, exec: ExecId) -> Option<HostPid> {
         let mut processes = self.sandbox.processes.values();
         processes.find(|process| process.exec == Some(exec)).map(|process| process.host)
     }
 
-    /// The first process of an exec has ended.
-    pub fn finish_exec(&mut self, exec: ExecId, ending: Ending) {
+    /// Ends a session whose main process has exited.
+    pub fn finish_exec(&mut self, exec: ExecId, status: ExitStatus) {
         let Some(session) = self.sandbox.execs.remove(&exec) else { return };
-        match session.link {
-            Link::Live(Some(Inlet::Pipe(open))) => self.release(open),
-            Link::Live(Some(Inlet::Terminal(id))) => drop(self.sandbox.terminals.remove(&id)),
+        match session.io {
+            SessionIo::Streaming(Some(StdinSink::Pipe(open))) => self.release(open),
+            SessionIo::Streaming(Some(StdinSink::Terminal(id))) => drop(self.sandbox.terminals.remove(&id)),
             _ => {}
         }
         let Session { stdout, stderr, output, .. } = session;
-        self.emit(session.cause, Happening::ExecFinished { exec, stdout, stderr, output, exit_code: ending.code() });
+        self.emit(
+            session.cause,
+            MachineEventKind::ExecFinished { exec, stdout, stderr, output, exit_code: status.code() },
+        );
     }
 
-    /// A container has ended: so have the sessions of those who were attached to it.
+    /// Ends the attach sessions of a container that has exited.
     pub(super) fn finish_attached(&mut self, container: ContainerId) {
-        for exec in self.attached(container) {
+        for exec in self.attached_sessions(container) {
             // The client learns nothing of the exit code here; it looks at the Pod.
-            self.finish_exec(exec, Ending::Code(0));
+            self.finish_exec(exec, ExitStatus::Code(0));
         }
         self.close_container_input(container, false);
-        let inlet = self.sandbox.containers.get_mut(&container).and_then(|container| container.inlet.take());
-        if let Some(Inlet::Terminal(id)) = inlet {
+        let stdin_sink = self.sandbox.containers.get_mut(&container).and_then(|container| container.stdin_sink.take());
+        if let Some(StdinSink::Terminal(id)) = stdin_sink {
             self.sandbox.terminals.remove(&id);
         }
     }
 
-    /// An exec has taken too long: it is killed, with its children.
+    /// Kills a timed-out exec and its descendants.
     pub fn time_out_exec(&mut self, exec: ExecId) {
-        let Some(first) = self.first_of(exec) else { return };
+        let Some(first) = self.exec_process(exec) else { return };
         let Some(session) = self.sandbox.execs.remove(&exec) else { return };
-        for host in self.family(first) {
-            self.end_process(host, Ending::Signal(crate::Signal::Kill), session.cause);
+        for host in self.process_tree(first) {
+            self.exit_process(host, ExitStatus::Signal(crate::Signal::Kill), session.cause);
         }
-        self.emit(session.cause, Happening::ExecTimedOut { exec, output: session.output });
+        self.emit(session.cause, MachineEventKind::ExecTimedOut { exec, output: session.output });
     }
 }

@@ -1,4 +1,4 @@
-//! The line that is being typed: what each key does to it and what the person sees.
+//! Terminal line editing and echo.
 //!
 //! Without an editor a terminal knows Backspace, Ctrl-U and Ctrl-W. busybox ash and bash bring editors of their own (libbb's
 //! `lineedit`, readline); their common part is modelled: moving in the line, deleting, and recalling earlier lines.
@@ -9,76 +9,76 @@ use crate::signal::Signal;
 /// Lines that are remembered. Source: busybox `FEATURE_EDITING_HISTORY` is 255.
 const HISTORY_MAX: usize = 255;
 
-/// What a key led to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Key {
-    /// The line goes on, or nothing happened.
+pub enum KeyOutcome {
+    /// The line is not complete yet.
     Nothing,
-    /// The line is there, its end included unless Ctrl-D cut it short.
+    /// A complete line, with its newline unless Ctrl-D ended it.
     Line(Vec<u8>),
     /// Ctrl-D at the beginning of a line.
-    End,
+    Eof,
     /// Ctrl-C, Ctrl-\.
     Signal(Signal),
 }
 
-/// A line under way.
 #[derive(Clone, Debug, Default)]
 pub struct LineEditor {
     line: Vec<char>,
     cursor: usize,
     /// Bytes of a character, or of an escape sequence, that is not complete.
     partial: Vec<u8>,
-    /// A shell reads with an editor of its own.
+    /// Whether a shell's line editor is active, rather than canonical mode.
     is_editing: bool,
     history: Vec<Vec<char>>,
-    /// Which of them is shown; the line that is new comes after the last.
-    recalled: usize,
+    /// `history.len()` stands for the new line.
+    history_index: usize,
 }
 
 impl LineEditor {
-    /// A shell with an editor begins to read: what was typed meanwhile is shown once more, behind the prompt.
-    pub fn begin(&mut self) -> Vec<u8> {
+    /// Activates the shell's editor. Returns the type-ahead, to be echoed again after the prompt.
+    pub fn start_editing(&mut self) -> Vec<u8> {
         self.is_editing = true;
-        self.recalled = self.history.len();
+        self.history_index = self.history.len();
         self.line.iter().collect::<String>().into_bytes()
     }
 
-    /// One byte from the keyboard: what it led to, and what is shown for it.
-    pub fn press(&mut self, byte: u8) -> (Key, Vec<u8>) {
+    /// Processes one input byte; returns the outcome and the bytes to echo.
+    pub fn press(&mut self, byte: u8) -> (KeyOutcome, Vec<u8>) {
         self.partial.push(byte);
         if self.partial[0] == 0x1b && self.is_editing {
-            return (Key::Nothing, self.escape());
+            return (KeyOutcome::Nothing, self.escape());
         }
         let typed = std::mem::take(&mut self.partial);
         match typed.as_slice() {
             [b'\r' | b'\n'] => self.enter(),
             [0x03] => self.interrupt(Signal::Int, b"^C"),
             [0x1c] => self.interrupt(Signal::Quit, b"^\\"),
-            [0x04] => self.end(),
-            [0x08 | 0x7f] => (Key::Nothing, self.rub_out(1)),
-            [0x15] => (Key::Nothing, self.rub_out(self.cursor)),
-            [0x17] => (Key::Nothing, self.rub_out(self.word_before())),
-            [control @ 0..=0x1f] if self.is_editing && *control != b'\t' => (Key::Nothing, self.control(*control)),
-            [b'\t'] if self.is_editing => (Key::Nothing, Vec::new()),
+            [0x04] => self.handle_ctrl_d(),
+            [0x08 | 0x7f] => (KeyOutcome::Nothing, self.erase(1)),
+            [0x15] => (KeyOutcome::Nothing, self.erase(self.cursor)),
+            [0x17] => (KeyOutcome::Nothing, self.erase(self.word_before())),
+            [control @ 0..=0x1f] if self.is_editing && *control != b'\t' => {
+                (KeyOutcome::Nothing, self.control(*control))
+            }
+            [b'\t'] if self.is_editing => (KeyOutcome::Nothing, Vec::new()),
             [control @ 0..=0x1f] if *control != b'\t' => {
                 self.line.insert(self.cursor, char::from(*control));
                 self.cursor += 1;
-                (Key::Nothing, vec![b'^', control + 0x40])
+                (KeyOutcome::Nothing, vec![b'^', control + 0x40])
             }
             bytes => match std::str::from_utf8(bytes) {
-                Ok(text) => (Key::Nothing, self.insert(text)),
+                Ok(text) => (KeyOutcome::Nothing, self.insert(text)),
                 // The rest of the character is still to come.
                 Err(error) if error.error_len().is_none() => {
                     self.partial = typed;
-                    (Key::Nothing, Vec::new())
+                    (KeyOutcome::Nothing, Vec::new())
                 }
-                Err(_) => (Key::Nothing, self.insert("\u{fffd}")),
+                Err(_) => (KeyOutcome::Nothing, self.insert("\u{fffd}")),
             },
         }
     }
 
-    fn enter(&mut self) -> (Key, Vec<u8>) {
+    fn enter(&mut self) -> (KeyOutcome, Vec<u8>) {
         let line = std::mem::take(&mut self.line);
         self.cursor = 0;
         if std::mem::take(&mut self.is_editing) && !line.is_empty() && self.history.last() != Some(&line) {
@@ -89,73 +89,73 @@ impl LineEditor {
         }
         let mut bytes = line.into_iter().collect::<String>().into_bytes();
         bytes.push(b'\n');
-        (Key::Line(bytes), b"\r\n".to_vec())
+        (KeyOutcome::Line(bytes), b"\r\n".to_vec())
     }
 
-    fn interrupt(&mut self, signal: Signal, echo: &[u8]) -> (Key, Vec<u8>) {
+    fn interrupt(&mut self, signal: Signal, echo: &[u8]) -> (KeyOutcome, Vec<u8>) {
         self.line.clear();
         self.cursor = 0;
         self.is_editing = false;
-        (Key::Signal(signal), echo.to_vec())
+        (KeyOutcome::Signal(signal), echo.to_vec())
     }
 
-    fn end(&mut self) -> (Key, Vec<u8>) {
+    fn handle_ctrl_d(&mut self) -> (KeyOutcome, Vec<u8>) {
         if self.line.is_empty() {
             self.is_editing = false;
-            return (Key::End, Vec::new());
+            return (KeyOutcome::Eof, Vec::new());
         }
         if self.is_editing {
-            return (Key::Nothing, self.delete());
+            return (KeyOutcome::Nothing, self.delete());
         }
         self.cursor = 0;
         let line = std::mem::take(&mut self.line).into_iter().collect::<String>();
-        (Key::Line(line.into_bytes()), Vec::new())
+        (KeyOutcome::Line(line.into_bytes()), Vec::new())
     }
 
     fn insert(&mut self, text: &str) -> Vec<u8> {
         let count = text.chars().count();
         self.line.splice(self.cursor..self.cursor, text.chars());
         self.cursor += count;
-        let mut shown = text.as_bytes().to_vec();
-        shown.extend(self.tail(0));
-        shown
+        let mut echoed = text.as_bytes().to_vec();
+        echoed.extend(self.redraw_tail(0));
+        echoed
     }
 
-    /// Takes characters before the cursor away.
-    fn rub_out(&mut self, count: usize) -> Vec<u8> {
+    /// Deletes `count` characters before the cursor.
+    fn erase(&mut self, count: usize) -> Vec<u8> {
         let count = count.min(self.cursor);
         if count == 0 {
             return Vec::new();
         }
         self.line.drain(self.cursor - count..self.cursor);
         self.cursor -= count;
-        let mut shown = vec![0x08; count];
+        let mut echoed = vec![0x08; count];
         if self.cursor == self.line.len() {
             // What Linux shows for ERASE and KILL at the end of a line.
-            shown = b"\x08 \x08".repeat(count);
+            echoed = b"\x08 \x08".repeat(count);
         } else {
-            shown.extend(self.tail(count));
+            echoed.extend(self.redraw_tail(count));
         }
-        shown
+        echoed
     }
 
-    /// The character under the cursor goes.
+    /// Deletes the character under the cursor.
     fn delete(&mut self) -> Vec<u8> {
         if self.cursor == self.line.len() {
             return Vec::new();
         }
         self.line.remove(self.cursor);
-        self.tail(1)
+        self.redraw_tail(1)
     }
 
-    /// What stands behind the cursor, `blanks` over what stood there before, and back to the cursor.
-    fn tail(&self, blanks: usize) -> Vec<u8> {
+    /// Prints the text after the cursor and `blanks` spaces, then moves back to the cursor.
+    fn redraw_tail(&self, blanks: usize) -> Vec<u8> {
         let rest: String = self.line[self.cursor..].iter().collect();
         let back = self.line.len() - self.cursor + blanks;
-        let mut shown = rest.into_bytes();
-        shown.extend(std::iter::repeat_n(b' ', blanks));
-        shown.extend(std::iter::repeat_n(0x08, back));
-        shown
+        let mut echoed = rest.into_bytes();
+        echoed.extend(std::iter::repeat_n(b' ', blanks));
+        echoed.extend(std::iter::repeat_n(0x08, back));
+        echoed
     }
 
     fn word_before(&self) -> usize {
@@ -164,49 +164,49 @@ impl LineEditor {
         blanks + before.iter().rev().skip(blanks).take_while(|c| !c.is_whitespace()).count()
     }
 
-    /// Keys of the editors of shells.
+    /// Handles the Emacs-style control keys of shell editors.
     fn control(&mut self, control: u8) -> Vec<u8> {
         match control {
-            0x01 => self.go_to(0),
-            0x05 => self.go_to(self.line.len()),
-            0x02 => self.go_to(self.cursor.saturating_sub(1)),
-            0x06 => self.go_to((self.cursor + 1).min(self.line.len())),
+            0x01 => self.move_cursor(0),
+            0x05 => self.move_cursor(self.line.len()),
+            0x02 => self.move_cursor(self.cursor.saturating_sub(1)),
+            0x06 => self.move_cursor((self.cursor + 1).min(self.line.len())),
             0x0b => {
                 let count = self.line.len() - self.cursor;
                 self.line.truncate(self.cursor);
-                self.tail(count)
+                self.redraw_tail(count)
             }
-            0x10 => self.recall(self.recalled.saturating_sub(1)),
-            0x0e => self.recall(self.recalled + 1),
+            0x10 => self.recall(self.history_index.saturating_sub(1)),
+            0x0e => self.recall(self.history_index + 1),
             _ => Vec::new(),
         }
     }
 
-    fn go_to(&mut self, to: usize) -> Vec<u8> {
-        let shown = if to <= self.cursor {
+    fn move_cursor(&mut self, to: usize) -> Vec<u8> {
+        let echoed = if to <= self.cursor {
             vec![0x08; self.cursor - to]
         } else {
             self.line[self.cursor..to].iter().collect::<String>().into_bytes()
         };
         self.cursor = to;
-        shown
+        echoed
     }
 
-    /// Another line of the history takes the place of this one.
-    fn recall(&mut self, which: usize) -> Vec<u8> {
-        if which > self.history.len() || which == self.recalled {
+    /// Replaces the line with a history entry.
+    fn recall(&mut self, index: usize) -> Vec<u8> {
+        if index > self.history.len() || index == self.history_index {
             return Vec::new();
         }
         let (old, cursor) = (self.line.len(), self.cursor);
-        self.recalled = which;
-        self.line = self.history.get(which).cloned().unwrap_or_default();
+        self.history_index = index;
+        self.line = self.history.get(index).cloned().unwrap_or_default();
         self.cursor = self.line.len();
-        let mut shown = vec![0x08; cursor];
-        shown.extend(self.line.iter().collect::<String>().into_bytes());
+        let mut echoed = vec![0x08; cursor];
+        echoed.extend(self.line.iter().collect::<String>().into_bytes());
         let rest = old.saturating_sub(self.line.len());
-        shown.extend(std::iter::repeat_n(b' ', rest));
-        shown.extend(std::iter::repeat_n(0x08, rest));
-        shown
+        echoed.extend(std::iter::repeat_n(b' ', rest));
+        echoed.extend(std::iter::repeat_n(0x08, rest));
+        echoed
     }
 
     /// Arrows, Home, End, Delete.
@@ -238,39 +238,39 @@ impl LineEditor {
 mod tests {
     use super::*;
 
-    fn typed(editor: &mut LineEditor, text: &str) -> (Vec<Key>, String) {
-        let mut shown = Vec::new();
+    fn type_text(editor: &mut LineEditor, text: &str) -> (Vec<KeyOutcome>, String) {
+        let mut echoed = Vec::new();
         let mut keys = Vec::new();
         for byte in text.bytes() {
             let (key, echo) = editor.press(byte);
-            shown.extend(echo);
-            keys.extend(Some(key).filter(|key| *key != Key::Nothing));
+            echoed.extend(echo);
+            keys.extend(Some(key).filter(|key| *key != KeyOutcome::Nothing));
         }
-        (keys, String::from_utf8(shown).unwrap())
+        (keys, String::from_utf8(echoed).unwrap())
     }
 
     #[test]
-    fn a_plain_terminal_echoes_and_takes_back() {
+    fn a_plain_terminal_echoes_and_erases() {
         let mut editor = LineEditor::default();
-        let (keys, shown) = typed(&mut editor, "lx\x7fs -é\x7fl\r");
-        assert_eq!(keys, [Key::Line(b"ls -l\n".to_vec())]);
-        assert_eq!(shown, "lx\x08 \x08s -é\x08 \x08l\r\n");
-        assert_eq!(typed(&mut editor, "abc\x03").0, [Key::Signal(Signal::Int)]);
-        assert_eq!(typed(&mut editor, "\x04").0, [Key::End]);
-        assert_eq!(typed(&mut editor, "ab\x04").0, [Key::Line(b"ab".to_vec())]);
+        let (keys, echoed) = type_text(&mut editor, "lx\x7fs -é\x7fl\r");
+        assert_eq!(keys, [KeyOutcome::Line(b"ls -l\n".to_vec())]);
+        assert_eq!(echoed, "lx\x08 \x08s -é\x08 \x08l\r\n");
+        assert_eq!(type_text(&mut editor, "abc\x03").0, [KeyOutcome::Signal(Signal::Int)]);
+        assert_eq!(type_text(&mut editor, "\x04").0, [KeyOutcome::Eof]);
+        assert_eq!(type_text(&mut editor, "ab\x04").0, [KeyOutcome::Line(b"ab".to_vec())]);
     }
 
     #[test]
     fn a_shell_moves_in_the_line_and_recalls_earlier_ones() {
         let mut editor = LineEditor::default();
-        editor.begin();
+        editor.start_editing();
         assert_eq!(
-            typed(&mut editor, "eco hi\x1b[D\x1b[D\x1b[D\x1b[Dh\x1b[F!\r").0,
-            [Key::Line(b"echo hi!\n".to_vec())]
+            type_text(&mut editor, "eco hi\x1b[D\x1b[D\x1b[D\x1b[Dh\x1b[F!\r").0,
+            [KeyOutcome::Line(b"echo hi!\n".to_vec())]
         );
-        editor.begin();
-        assert_eq!(typed(&mut editor, "id\r").0, [Key::Line(b"id\n".to_vec())]);
-        editor.begin();
-        assert_eq!(typed(&mut editor, "x\x1b[A\x1b[A\r").0, [Key::Line(b"echo hi!\n".to_vec())]);
+        editor.start_editing();
+        assert_eq!(type_text(&mut editor, "id\r").0, [KeyOutcome::Line(b"id\n".to_vec())]);
+        editor.start_editing();
+        assert_eq!(type_text(&mut editor, "x\x1b[A\x1b[A\r").0, [KeyOutcome::Line(b"echo hi!\n".to_vec())]);
     }
 }

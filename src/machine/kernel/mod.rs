@@ -1,19 +1,18 @@
-//! The kernel of a machine, as its processes meet it: processes, signals, descriptors, pipes, sockets.
+//! The simulated kernel: processes, signals, file descriptors, pipes and sockets.
 //!
-//! A [`Kernel`] is borrowed for one sandbox and one instant; everything that lives on is in [`Sandbox`] and [`Shared`].
-//! Processes run until each of them waits for something; what they wait for makes them ready again. Looking again
-//! without need is harmless, so waking is generous and never forgets.
+//! A [`Kernel`] is borrowed for one sandbox and one instant; persistent state is in [`Sandbox`] and [`Shared`]. Processes run
+//! until all are blocked. Spurious wake-ups are harmless, so the kernel wakes a process whenever in doubt.
 
 pub mod cgroup;
 pub mod children;
 pub mod container;
+pub mod cpu;
 pub mod descriptor;
 pub mod exec;
 pub mod exit;
 pub mod line_editor;
 pub mod process;
-pub mod processor;
-mod pseudo;
+mod procfs;
 pub mod run;
 pub mod sandbox;
 pub mod shared;
@@ -25,33 +24,30 @@ pub mod terminal;
 pub use container::Container;
 pub use process::{Body, HostPid, Process};
 pub use sandbox::Sandbox;
-pub use shared::{Shared, Wake};
+pub use shared::{Shared, Timer};
 
 use std::sync::Arc;
 
-use crate::cri::{ContainerId, Happening, MachineEvent};
+use crate::cri::{ContainerId, MachineEvent, MachineEventKind};
 use crate::fs::View;
 use podlab_engine::{CauseId, SimTime};
 
-/// What processes of a container begin with: new files are for their owner to write, for everybody to read.
+/// The initial umask of container processes.
 pub const UMASK: u16 = 0o022;
 
 /// One sandbox at one instant, with what it shares with the rest of the machine.
 #[derive(Debug)]
 pub struct Kernel<'m> {
-    /// The present.
     pub now: SimTime,
-    /// The sandbox.
     pub sandbox: &'m mut Sandbox,
     /// The rest of the machine.
     pub shared: &'m mut Shared,
-    /// The root of the process that runs, where it has changed it (`chroot`).
+    /// The `chroot` directory of the running process; empty if none.
     pub root: Arc<str>,
 }
 
 impl Kernel<'_> {
-    /// Tells the outside.
-    pub fn emit(&mut self, cause: CauseId, what: Happening) {
+    pub fn emit(&mut self, cause: CauseId, what: MachineEventKind) {
         self.shared.events.push(MachineEvent { at: self.now, cause, what });
     }
 

@@ -1,12 +1,12 @@
-//! A process: who it is, what it holds open, what it wants of signals, and what it is doing.
+//! The process table entry: ids, descriptors, signal dispositions and the code being run.
 
 use std::sync::Arc;
 
 use super::container::Environment;
+use super::cpu::CpuAccount;
 use super::descriptor::{OpenId, PipeId};
-use super::processor::Used;
-use crate::command::Run;
-use crate::cri::{ContainerId, ExecId, Fate, OutgoingId, Sender};
+use crate::command::ToolProcess;
+use crate::cri::{ContainerId, ExecId, OutgoingId, SignalOutcome, SignalSender};
 use crate::program::Program;
 use crate::program::template::Scope;
 use crate::shell::Shell;
@@ -19,85 +19,76 @@ pub struct HostPid(pub u32);
 
 /// A PID namespace: that of a container, or one for the whole Pod (`shareProcessNamespace`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Namespace {
+pub enum PidNamespace {
     /// Shared by the Pod; the pause process is PID 1.
     Pod,
     /// The container's own.
     Container(ContainerId),
 }
 
-/// A set of signals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SignalSet(u32);
 
 impl SignalSet {
-    /// Whether `signal` is in it.
     #[must_use]
-    pub fn has(self, signal: Signal) -> bool {
+    pub fn contains(self, signal: Signal) -> bool {
         self.0 & (1 << signal.number()) != 0
     }
 
-    /// With `signal`.
     #[must_use]
     pub fn with(self, signal: Signal) -> Self {
         Self(self.0 | (1 << signal.number()))
     }
 
-    /// Without `signal`.
     #[must_use]
     pub fn without(self, signal: Signal) -> Self {
         Self(self.0 & !(1 << signal.number()))
     }
 }
 
-/// How a process ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ending {
-    /// By itself, with this code.
+pub enum ExitStatus {
     Code(i32),
-    /// By a signal.
     Signal(Signal),
-    /// By the kernel, for its memory.
-    Memory,
+    OomKilled,
 }
 
-impl Ending {
+impl ExitStatus {
     /// 0..=255; 128+n for a signal.
     #[must_use]
     pub fn code(self) -> i32 {
         match self {
             Self::Code(code) => code & 0xff,
             Self::Signal(signal) => signal.exit_code(),
-            Self::Memory => Signal::Kill.exit_code(),
+            Self::OomKilled => Signal::Kill.exit_code(),
         }
     }
 }
 
-/// Whether a process runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Life {
-    /// It runs or waits.
+pub enum ProcessState {
+    /// Running or blocked.
     Alive,
-    /// `SIGSTOP` holds it.
+    /// Stopped by `SIGSTOP`.
     Stopped,
-    /// It has ended and nobody has asked how.
-    Zombie(Ending),
+    /// Exited but not yet reaped.
+    Zombie(ExitStatus),
 }
 
-/// What a process waits for; a hint for waking, never the truth.
+/// Why a process is blocked. Only a hint for waking it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Waiting {
+pub enum WaitReason {
     /// Nothing in particular: time, or a signal.
     Time,
     /// A pipe to change.
     Pipe(PipeId),
     /// A child to end.
     Child,
-    /// An answer from outside.
-    Answer(OutgoingId),
+    /// The response to an outbound request.
+    Response(OutgoingId),
 }
 
-/// What a process is doing.
+/// The code that a process executes.
 #[derive(Clone, Debug)]
 pub enum Body {
     /// A program of the catalogue.
@@ -105,36 +96,36 @@ pub enum Body {
     /// A shell.
     Shell(Box<Shell>),
     /// A Unix tool.
-    Tool(Box<Run>),
-    /// Out of its place while it runs.
+    Tool(Box<ToolProcess>),
+    /// Placeholder while the body is moved out to be stepped.
     Running,
 }
 
 impl Body {
-    /// What it does with a signal that it has a handler for; `None` when it has none.
+    /// The outcome of the handler for `signal`; `None` if there is no handler.
     #[must_use]
-    pub fn handles(&self, signal: Signal) -> Option<Fate> {
+    pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
         match self {
-            Self::Program(program) => program.handles(signal).then_some(Fate::Handled),
+            Self::Program(program) => program.handles(signal).then_some(SignalOutcome::Handled),
             Self::Shell(shell) => shell.handles(signal),
-            Self::Tool(run) => run.handles(signal).then_some(Fate::Handled),
+            Self::Tool(run) => run.handles_signal(signal).then_some(SignalOutcome::Handled),
             Self::Running => None,
         }
     }
 
-    /// Notes a signal that it has a handler for.
-    pub fn take_signal(&mut self, signal: Signal) {
+    /// Queues a signal for its handler.
+    pub fn queue_signal(&mut self, signal: Signal) {
         match self {
-            Self::Program(program) => program.take_signal(signal),
-            Self::Shell(shell) => shell.take_signal(signal),
-            Self::Tool(run) => run.take_signal(signal),
+            Self::Program(program) => program.queue_signal(signal),
+            Self::Shell(shell) => shell.queue_signal(signal),
+            Self::Tool(run) => run.on_signal(signal),
             Self::Running => {}
         }
     }
 
-    /// Whether ended children vanish without being asked about.
+    /// Whether exited children are reaped without an explicit `wait`.
     #[must_use]
-    pub fn reaps_at_once(&self) -> bool {
+    pub fn auto_reaps(&self) -> bool {
         match self {
             Self::Program(program) => program.reaps(),
             Self::Shell(_) | Self::Tool(_) | Self::Running => false,
@@ -142,57 +133,45 @@ impl Body {
     }
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub struct Process {
-    /// Its number on the machine.
+    /// PID in the host's namespace.
     pub host: HostPid,
-    /// Its number in its namespace.
+    /// PID in its own namespace.
     pub pid: u32,
     /// Its parent; `None` when that is outside the namespace.
     pub parent: Option<HostPid>,
-    /// Its process group: the process that began it.
+    /// The process group's leader.
     pub group: HostPid,
-    /// Its namespace.
-    pub namespace: Namespace,
+    pub namespace: PidNamespace,
     /// Its container; `None` for the pause process.
     pub container: Option<ContainerId>,
     /// The exec that it is the first process of.
     pub exec: Option<ExecId>,
-    /// Its command line.
     pub argv: Arc<[String]>,
-    /// Its variables when it began.
+    /// The environment at start.
     pub env: Environment,
-    /// Its folder.
     pub cwd: Arc<str>,
-    /// Its root within that of its container; empty: the same.
+    /// The `chroot` directory; empty if none.
     pub root: Arc<str>,
-    /// Its user.
     pub user: u32,
-    /// Permission bits that its new files do not get.
     pub umask: u16,
-    /// What it holds open.
     pub descriptors: VecMap<i32, OpenId>,
     /// Signals it asked to ignore; children inherit this.
     pub ignored: SignalSet,
-    /// Whether it runs.
-    pub life: Life,
-    /// What it waits for.
-    pub waiting: Waiting,
-    /// What it is doing.
+    pub state: ProcessState,
+    pub waiting: WaitReason,
     pub body: Body,
-    /// When it began.
-    pub since: SimTime,
-    /// What last happened to it.
+    pub started_at: SimTime,
+    /// The cause of the last event that affected it.
     pub cause: CauseId,
-    /// Only the newest wake-up counts.
-    pub wakes: u32,
-    /// Memory booked for it.
+    /// Incremented for each timer, so that stale timers are ignored.
+    pub timer_generation: u32,
+    /// Memory charged to it, in bytes.
     pub memory: u64,
-    /// Processor time that it used.
-    pub used: Used,
+    pub cpu: CpuAccount,
     /// Signals that it sent itself while it ran.
-    pub inbox: Vec<(Signal, Sender, CauseId)>,
+    pub self_signals: Vec<(Signal, SignalSender, CauseId)>,
 }
 
 impl Process {
@@ -202,32 +181,31 @@ impl Process {
         self.argv.join(" ").into()
     }
 
-    /// Processor time that it asked for since it began, in microseconds.
+    /// CPU time demanded since it started, in microseconds.
     #[must_use]
     pub fn cpu_spent(&self, now: SimTime, hostname: &Arc<str>) -> u64 {
-        let own = self.used.spent(now);
+        let own = self.cpu.spent(now);
         match &self.body {
             Body::Program(program) => {
-                own + program.cpu_spent(now, &Scope::of_environment(&self.argv, &self.env, hostname))
+                own + program.cpu_spent(now, &Scope::from_environment(&self.argv, &self.env, hostname))
             }
             Body::Shell(_) | Body::Tool(_) | Body::Running => own,
         }
     }
 
-    /// Thousandths of a processor that it uses at this moment.
+    /// Current CPU usage in millicores.
     #[must_use]
     pub fn cpu_milli(&self, hostname: &Arc<str>) -> u64 {
         match &self.body {
-            Body::Program(program) => program.cpu_milli(&Scope::of_environment(&self.argv, &self.env, hostname)),
-            // What never waits keeps a processor busy; what waits costs next to nothing.
-            Body::Shell(_) | Body::Tool(_) if self.used.is_busy() => 1_000,
+            Body::Program(program) => program.cpu_milli(&Scope::from_environment(&self.argv, &self.env, hostname)),
+            // A busy loop uses a whole core; a blocked process next to nothing.
+            Body::Shell(_) | Body::Tool(_) if self.cpu.is_busy() => 1_000,
             Body::Shell(_) | Body::Tool(_) | Body::Running => 0,
         }
     }
 
-    /// Whether it has not ended.
     #[must_use]
     pub fn is_alive(&self) -> bool {
-        !matches!(self.life, Life::Zombie(_))
+        !matches!(self.state, ProcessState::Zombie(_))
     }
 }

@@ -1,22 +1,21 @@
-//! Running processes until each of them waits.
+//! The process scheduler, and enforcement of memory limits.
 
 use std::sync::Arc;
 
 use super::Kernel;
-use super::process::{Body, Ending, HostPid, Life, Waiting};
-use super::processor::EXEC_COST;
-use super::shared::Wake;
+use super::cpu::EXEC_COST;
+use super::process::{Body, ExitStatus, HostPid, ProcessState, WaitReason};
+use super::shared::Timer;
 use podlab_engine::SimTime;
 
-/// How far a process got.
+/// The result of stepping a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// It waits; perhaps for an instant at the latest.
-    Wait(Waiting, Option<SimTime>),
-    /// It has ended.
-    End(Ending),
-    /// It became another program and goes on at once.
-    Again,
+    /// Blocked, with an optional deadline.
+    Wait(WaitReason, Option<SimTime>),
+    Exit(ExitStatus),
+    /// It replaced its program and must be stepped again.
+    Exec,
 }
 
 impl Kernel<'_> {
@@ -27,9 +26,9 @@ impl Kernel<'_> {
         }
     }
 
-    /// An instant that a process had asked for has come.
-    pub fn wake(&mut self, host: HostPid, wish: u32) {
-        if self.sandbox.processes.get(&host).is_some_and(|process| process.wakes == wish) {
+    /// Handles an expired timer, unless a newer one superseded it.
+    pub fn wake(&mut self, host: HostPid, generation: u32) {
+        if self.sandbox.processes.get(&host).is_some_and(|process| process.timer_generation == generation) {
             self.sandbox.make_ready(host);
         }
     }
@@ -37,7 +36,7 @@ impl Kernel<'_> {
     fn run_one(&mut self, host: HostPid) {
         loop {
             let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
-            if process.life != Life::Alive {
+            if process.state != ProcessState::Alive {
                 return;
             }
             let mut body = std::mem::replace(&mut process.body, Body::Running);
@@ -53,42 +52,42 @@ impl Kernel<'_> {
                 process.body = body;
             }
             match step {
-                Step::Again => {
-                    if let Some(until) = self.use_processor(host, EXEC_COST) {
-                        return self.rest(host, Waiting::Time, Some(until));
+                Step::Exec => {
+                    if let Some(until) = self.charge_cpu(host, EXEC_COST) {
+                        return self.block(host, WaitReason::Time, Some(until));
                     }
                 }
-                Step::Wait(waiting, until) => return self.rest(host, waiting, until),
-                Step::End(ending) => {
+                Step::Wait(waiting, until) => return self.block(host, waiting, until),
+                Step::Exit(status) => {
                     let cause = process.cause;
-                    self.end_process(host, ending, cause);
+                    self.exit_process(host, status, cause);
                     return;
                 }
             }
         }
     }
 
-    /// A process waits; perhaps for an instant at the latest.
-    fn rest(&mut self, host: HostPid, waiting: Waiting, until: Option<SimTime>) {
+    /// Blocks a process, with an optional deadline.
+    fn block(&mut self, host: HostPid, waiting: WaitReason, until: Option<SimTime>) {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
         process.waiting = waiting;
         if let Some(at) = until {
-            process.wakes += 1;
-            let wish = process.wakes;
-            self.shared.wake_at(at, Wake::Process(self.sandbox.id, host, wish));
+            process.timer_generation += 1;
+            let generation = process.timer_generation;
+            self.shared.schedule(at, Timer::Process(self.sandbox.id, host, generation));
         }
     }
 
-    /// A process wants more than podlab can hold: it ends as one for which the machine has no memory left.
-    pub fn run_out_of_memory(&mut self, host: HostPid) -> bool {
+    /// OOM-kills the container of a process that needs more memory than podlab can hold.
+    pub fn oom_kill(&mut self, host: HostPid) -> bool {
         let Some(process) = self.sandbox.processes.get(&host) else { return false };
         let (cause, Some(id)) = (process.cause, process.container) else { return false };
-        self.end_container(id, Ending::Memory, cause);
+        self.exit_container(id, ExitStatus::OomKilled, cause);
         true
     }
 
-    /// Books what a process uses; says whether the kernel had to kill it for that.
-    pub fn use_memory(&mut self, host: HostPid, bytes: u64) -> bool {
+    /// Returns whether the container exceeded its limit and was OOM-killed.
+    pub fn set_memory_usage(&mut self, host: HostPid, bytes: u64) -> bool {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return false };
         let before = std::mem::replace(&mut process.memory, bytes);
         self.shared.memory_used = (self.shared.memory_used + bytes).saturating_sub(before);
@@ -98,7 +97,7 @@ impl Kernel<'_> {
         let is_over = container.config.memory_limit.is_some_and(|limit| container.memory > limit);
         if is_over {
             // cgroup v2 with memory.oom.group: the whole container goes at once.
-            self.end_container(id, Ending::Memory, cause);
+            self.exit_container(id, ExitStatus::OomKilled, cause);
         }
         is_over
     }

@@ -7,21 +7,17 @@ use std::sync::Arc;
 use super::container::Container;
 use super::descriptor::{OpenFile, OpenId, Pipe, PipeId};
 use super::exec::Session;
-use super::process::{HostPid, Namespace, Process};
-use super::sockets::{Asked, Live};
+use super::process::{HostPid, PidNamespace, Process};
+use super::sockets::{OpenConnection, PendingRequest};
 use super::terminal::Terminal;
 use crate::cri::{ContainerId, ExecId, OutgoingId, SandboxConfig, SandboxId, SocketId};
 use crate::fs::{Directory, File, Node};
 use podlab_engine::{SimTime, VecMap};
 
-/// One sandbox.
 #[derive(Clone, Debug)]
 pub struct Sandbox {
-    /// Its id.
     pub id: SandboxId,
-    /// When it was made.
     pub created_at: SimTime,
-    /// What it was made from.
     pub config: Arc<SandboxConfig>,
     /// Whether it still has its network.
     pub is_ready: bool,
@@ -30,31 +26,29 @@ pub struct Sandbox {
     /// Its processes, zombies included.
     pub processes: VecMap<HostPid, Process>,
     /// The last PID given out per namespace.
-    pub last_pids: VecMap<Namespace, u32>,
-    /// Processes that can go on.
+    pub last_pids: VecMap<PidNamespace, u32>,
+    /// The run queue.
     pub ready: VecDeque<HostPid>,
     /// Open files, shared by the descriptors that point at them.
     pub open: VecMap<OpenId, OpenFile>,
-    /// Pipes.
     pub pipes: VecMap<PipeId, Pipe>,
-    /// Terminals, by the number that their readers wait for.
+    /// Keyed by the id that their readers block on.
     pub terminals: VecMap<PipeId, Terminal>,
-    /// Who listens where.
+    /// The listening process of each port.
     pub listeners: VecMap<u16, HostPid>,
-    /// Ports on which somebody listens to this sandbox alone: on 127.0.0.1.
-    pub inner_ports: Vec<u16>,
+    /// Ports bound to 127.0.0.1 only.
+    pub loopback_ports: Vec<u16>,
     /// Connections under way.
-    pub connections: VecMap<SocketId, Live>,
-    /// Requests to the outside that wait for their answers.
-    pub asked: VecMap<OutgoingId, Asked>,
+    pub connections: VecMap<SocketId, OpenConnection>,
+    /// Outbound requests that await a response.
+    pub pending_requests: VecMap<OutgoingId, PendingRequest>,
     /// Commands run by exec.
     pub execs: VecMap<ExecId, Session>,
-    /// `/etc/hosts` and its like, made when somebody looks.
+    /// `/etc/hosts`, `/etc/hostname` and `/etc/resolv.conf`, generated lazily.
     pub pod_files: Directory,
 }
 
 impl Sandbox {
-    /// A fresh sandbox.
     #[must_use]
     pub fn new(id: SandboxId, config: SandboxConfig, now: SimTime) -> Self {
         Self {
@@ -70,21 +64,21 @@ impl Sandbox {
             pipes: VecMap::new(),
             terminals: VecMap::new(),
             listeners: VecMap::new(),
-            inner_ports: Vec::new(),
+            loopback_ports: Vec::new(),
             connections: VecMap::new(),
-            asked: VecMap::new(),
+            pending_requests: VecMap::new(),
             execs: VecMap::new(),
             pod_files: Directory::default(),
         }
     }
 
-    /// Whether somebody listens on a port to whoever comes, not only to this sandbox.
+    /// Whether `port` has a listener that is not bound to loopback only.
     #[must_use]
-    pub fn listens_to_all(&self, port: u16) -> bool {
-        self.listeners.contains_key(&port) && !self.inner_ports.contains(&port)
+    pub fn listens_externally(&self, port: u16) -> bool {
+        self.listeners.contains_key(&port) && !self.loopback_ports.contains(&port)
     }
 
-    /// Lets a process look again at what it waits for.
+    /// Adds a process to the run queue.
     pub fn make_ready(&mut self, process: HostPid) {
         if !self.ready.contains(&process) {
             self.ready.push_back(process);
@@ -93,7 +87,7 @@ impl Sandbox {
 
     /// The process with this PID, as seen from `namespace`.
     #[must_use]
-    pub fn find(&self, namespace: Namespace, pid: u32) -> Option<&Process> {
+    pub fn find(&self, namespace: PidNamespace, pid: u32) -> Option<&Process> {
         self.processes.values().find(|process| process.namespace == namespace && process.pid == pid)
     }
 
@@ -108,7 +102,7 @@ impl Sandbox {
             ("resolv.conf", self.resolv_conf()),
         ];
         for (name, text) in files {
-            self.pod_files.put(&["etc", name], Node::File(File::of(text, 0o644))).unwrap_or_default();
+            self.pod_files.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
         }
     }
 

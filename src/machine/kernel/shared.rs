@@ -1,4 +1,4 @@
-//! What all sandboxes of a machine share: its agenda, disk, memory, volumes and the numbers it gives out.
+//! Machine-wide state shared by all sandboxes: timers, disk, memory, volumes and id counters.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,96 +11,89 @@ use crate::image::Image;
 use crate::signal::Signal;
 use podlab_engine::{Agenda, CauseId, SimTime};
 
-/// What VXLAN leaves of an Ethernet packet; the plugin of the machine may say otherwise.
+/// The Ethernet MTU less VXLAN overhead; the network plugin may override it.
 const POD_MTU: u32 = 1_450;
 
-/// What a machine has written down to do later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Wake {
-    /// A process wanted to go on; only the newest wish counts.
+pub enum Timer {
+    /// Wakes a process, if the number is still its `timer_generation`.
     Process(SandboxId, HostPid, u32),
-    /// A request has been worked on for long enough.
-    Answer(SandboxId, SocketId),
-    /// A pull is over.
+    /// A request's processing time has elapsed.
+    Response(SandboxId, SocketId),
+    /// An image pull completes.
     Pull(PullId),
     /// An exec has taken too long.
     ExecTimeout(SandboxId, ExecId),
 }
 
-/// What sandboxes share.
 #[derive(Clone, Debug)]
 pub struct Shared {
     /// The machine's name.
     pub name: Arc<str>,
-    /// What comes later.
-    pub agenda: Agenda<Wake>,
-    /// What the outside has not been told yet.
+    pub agenda: Agenda<Timer>,
+    /// Events not yet collected.
     pub events: Vec<MachineEvent>,
-    /// Volumes known here.
     pub volumes: Volumes,
     /// The machine's own files.
     pub host: Directory,
-    /// Its disk.
     pub disk: Disk,
-    /// Its processors.
+    /// Number of CPUs.
     pub processors: u64,
     /// Memory in bytes.
     pub memory_capacity: u64,
     /// Memory in use by containers.
     pub memory_used: u64,
-    /// The largest packet that Pods here send (MTU).
     pub pod_mtu: u32,
-    /// The processors that containers without their own share, by number; none: all.
+    /// The shared CPU pool; empty means all CPUs.
     pub shared_cpus: Vec<u32>,
-    /// The other Pods while one runs that may see them (`hostPID`).
-    pub neighbours: Vec<Arc<Sandbox>>,
-    /// The images of the machine, likewise.
+    /// Filled only while a `hostPID` Pod runs.
+    pub other_sandboxes: Vec<Arc<Sandbox>>,
+    /// The machine's images; filled only while a `hostPID` Pod runs.
     pub images: Vec<Arc<Image>>,
-    /// Signals that such a Pod has sent to them.
-    pub signals_out: Vec<(HostPid, Signal, CauseId)>,
+    /// Signals from a `hostPID` Pod to processes of other sandboxes.
+    pub outgoing_signals: Vec<(HostPid, Signal, CauseId)>,
     /// Ports taken in the machine's own network namespace.
     pub host_ports: BTreeMap<u16, (SandboxId, HostPid)>,
-    /// The last number given out.
-    last_number: u64,
+    last_id: u64,
     last_pid: u32,
 }
 
-/// So many numbers the machine's own processes have taken before the first container starts.
+/// PIDs taken by the host's own processes before the first container starts.
 const SYSTEM_PIDS: u32 = 1_000;
 
 impl Shared {
-    /// The shared part of an idle machine; `first_number` separates its ids from those of other machines.
+    /// `first_id` separates this machine's ids from those of other machines.
     #[must_use]
-    pub fn new(config: &MachineConfig, first_number: u64) -> Self {
+    pub fn new(config: &MachineConfig, first_id: u64) -> Self {
         Self {
             name: Arc::clone(&config.name),
             processors: config.cpu_milli.div_ceil(1_000),
             agenda: Agenda::new(),
             events: Vec::new(),
             volumes: Volumes::new(),
-            host: host::files(&config.name),
+            host: host::root_filesystem(&config.name),
             disk: Disk::new(config.disk_bytes),
             memory_capacity: config.memory_bytes,
             memory_used: 0,
             pod_mtu: POD_MTU,
             shared_cpus: Vec::new(),
-            neighbours: Vec::new(),
+            other_sandboxes: Vec::new(),
             images: Vec::new(),
-            signals_out: Vec::new(),
+            outgoing_signals: Vec::new(),
             host_ports: BTreeMap::new(),
-            last_number: first_number,
+            last_id: first_id,
             last_pid: SYSTEM_PIDS,
         }
     }
 
     /// A number never given out before on this machine.
-    pub fn number(&mut self) -> u64 {
-        self.last_number += 1;
-        self.last_number
+    pub fn allocate_id(&mut self) -> u64 {
+        self.last_id += 1;
+        self.last_id
     }
 
     /// A process number of the machine's own namespace.
-    pub fn host_pid(&mut self) -> HostPid {
+    pub fn allocate_pid(&mut self) -> HostPid {
         self.last_pid += 1;
         HostPid(self.last_pid)
     }
@@ -111,8 +104,7 @@ impl Shared {
         self.last_pid + 1
     }
 
-    /// Writes something down for later.
-    pub fn wake_at(&mut self, at: SimTime, wake: Wake) {
-        self.agenda.push(at, wake);
+    pub fn schedule(&mut self, at: SimTime, timer: Timer) {
+        self.agenda.push(at, timer);
     }
 }

@@ -1,117 +1,129 @@
-//! Delivering signals: who may ignore what, and the record of what became of each.
+//! Signal delivery, and recording of each signal's outcome.
 //!
-//! The first process of a PID namespace does not feel the default action of any signal; only handlers count, and
-//! `SIGKILL` and `SIGSTOP` from outside the namespace (pid_namespaces(7)).
+//! Default actions do not apply to PID 1 of a namespace. It receives only signals that it handles, and `SIGKILL` and `SIGSTOP`
+//! from outside the namespace (pid_namespaces(7)).
 
 use std::sync::Arc;
 
 use super::Kernel;
-use super::process::{Body, Ending, HostPid, Life};
-use crate::cri::{Fate, Sender, SignalFate};
+use super::process::{Body, ExitStatus, HostPid, ProcessState};
+use crate::cri::{SignalOutcome, SignalRecord, SignalSender};
 use crate::signal::{DefaultAction, Signal};
 use podlab_engine::CauseId;
 
 impl Kernel<'_> {
-    /// Sends `signal` to a process.
-    pub fn send_signal(&mut self, host: HostPid, signal: Signal, sender: Sender, cause: CauseId) {
+    pub fn send_signal(&mut self, host: HostPid, signal: Signal, sender: SignalSender, cause: CauseId) {
         let Some(process) = self.sandbox.processes.get_mut(&host).filter(|process| process.is_alive()) else { return };
         if let Body::Running = process.body {
-            // It is sending this to itself; it looks as soon as the command that sends has ended.
-            process.inbox.push((signal, sender, cause));
+            // The process is signalling itself; it handles the signal after the sending command ends.
+            process.self_signals.push((signal, sender, cause));
             return;
         }
         let handled = process.body.handles(signal);
-        match self.settle(host, signal, sender, handled, cause) {
-            Fate::Handled | Fate::WaitsForCommand { .. } => self.hand_over(host, signal, cause),
-            Fate::Terminated => self.end_process(host, Ending::Signal(signal), cause),
-            Fate::NoEffect => self.stop_or_continue(host, signal.default_action()),
-            Fate::IgnoredByPidOne | Fate::Ignored => {}
+        match self.resolve_signal(host, signal, sender, handled, cause) {
+            SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => {
+                self.deliver_to_handler(host, signal, cause)
+            }
+            SignalOutcome::Terminated => self.exit_process(host, ExitStatus::Signal(signal), cause),
+            SignalOutcome::NoEffect => self.stop_or_continue(host, signal.default_action()),
+            SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored => {}
         }
     }
 
     /// Sends `signal` to a process of this Pod, or to one of another that can be seen from here.
-    pub fn signal_any(&mut self, host: HostPid, signal: Signal, sender: Sender, cause: CauseId) {
+    pub fn signal_any(&mut self, host: HostPid, signal: Signal, sender: SignalSender, cause: CauseId) {
         if self.sandbox.processes.contains_key(&host) {
             self.send_signal(host, signal, sender, cause);
         } else {
-            self.shared.signals_out.push((host, signal, cause));
+            self.shared.outgoing_signals.push((host, signal, cause));
         }
     }
 
     /// Signals that a running process sent itself.
-    pub fn take_inbox(&mut self, host: HostPid) -> Vec<(Signal, Sender, CauseId)> {
-        self.sandbox.processes.get_mut(&host).map(|process| std::mem::take(&mut process.inbox)).unwrap_or_default()
+    pub fn take_self_signals(&mut self, host: HostPid) -> Vec<(Signal, SignalSender, CauseId)> {
+        self.sandbox
+            .processes
+            .get_mut(&host)
+            .map(|process| std::mem::take(&mut process.self_signals))
+            .unwrap_or_default()
     }
 
-    /// What becomes of a signal, given what the process's handler would do; this is remembered, but not yet done.
-    pub fn settle(
+    /// Determines and records the outcome of a signal, without applying it. `handled` is the outcome of the handler, if any.
+    pub fn resolve_signal(
         &mut self,
         host: HostPid,
         signal: Signal,
-        sender: Sender,
-        handled: Option<Fate>,
+        sender: SignalSender,
+        handled: Option<SignalOutcome>,
         cause: CauseId,
-    ) -> Fate {
-        let Some(process) = self.sandbox.processes.get(&host) else { return Fate::NoEffect };
-        let is_unstoppable = matches!(signal, Signal::Kill | Signal::Stop);
-        let is_outside = matches!(sender, Sender::Outside | Sender::Kernel);
-        let is_protected = process.pid == 1 && !(is_unstoppable && is_outside);
-        let fate = match (signal.default_action(), handled) {
-            _ if process.ignored.has(signal) && !is_unstoppable => Fate::Ignored,
-            (_, Some(fate)) if !is_unstoppable => fate,
-            (DefaultAction::Nothing | DefaultAction::Continue, _) => Fate::NoEffect,
-            _ if is_protected => Fate::IgnoredByPidOne,
-            (DefaultAction::Terminate, _) => Fate::Terminated,
-            (DefaultAction::Stop, _) => Fate::NoEffect,
+    ) -> SignalOutcome {
+        let Some(process) = self.sandbox.processes.get(&host) else { return SignalOutcome::NoEffect };
+        let is_uncatchable = matches!(signal, Signal::Kill | Signal::Stop);
+        let is_external = matches!(sender, SignalSender::Runtime | SignalSender::Kernel);
+        let is_protected = process.pid == 1 && !(is_uncatchable && is_external);
+        let outcome = match (signal.default_action(), handled) {
+            _ if process.ignored.contains(signal) && !is_uncatchable => SignalOutcome::Ignored,
+            (_, Some(outcome)) if !is_uncatchable => outcome,
+            (DefaultAction::Ignore | DefaultAction::Continue, _) => SignalOutcome::NoEffect,
+            _ if is_protected => SignalOutcome::IgnoredByPidOne,
+            (DefaultAction::Terminate, _) => SignalOutcome::Terminated,
+            (DefaultAction::Stop, _) => SignalOutcome::NoEffect,
         };
-        self.record_fate(host, signal, sender, &fate, cause);
-        fate
+        self.record_signal_outcome(host, signal, sender, &outcome, cause);
+        outcome
     }
 
-    fn hand_over(&mut self, host: HostPid, signal: Signal, cause: CauseId) {
+    fn deliver_to_handler(&mut self, host: HostPid, signal: Signal, cause: CauseId) {
         if let Some(process) = self.sandbox.processes.get_mut(&host) {
             process.cause = cause;
-            process.used.interrupt(self.now);
-            process.body.take_signal(signal);
+            process.cpu.interrupt(self.now);
+            process.body.queue_signal(signal);
             self.sandbox.make_ready(host);
         }
     }
 
     fn stop_or_continue(&mut self, host: HostPid, action: DefaultAction) {
         let Some(process) = self.sandbox.processes.get_mut(&host) else { return };
-        match (action, process.life) {
-            (DefaultAction::Stop, Life::Alive) => process.life = Life::Stopped,
-            (DefaultAction::Continue, Life::Stopped) => {
-                process.life = Life::Alive;
+        match (action, process.state) {
+            (DefaultAction::Stop, ProcessState::Alive) => process.state = ProcessState::Stopped,
+            (DefaultAction::Continue, ProcessState::Stopped) => {
+                process.state = ProcessState::Alive;
                 self.sandbox.make_ready(host);
             }
             _ => {}
         }
     }
 
-    fn record_fate(&mut self, host: HostPid, signal: Signal, sender: Sender, fate: &Fate, cause: CauseId) {
+    fn record_signal_outcome(
+        &mut self,
+        host: HostPid,
+        signal: Signal,
+        sender: SignalSender,
+        outcome: &SignalOutcome,
+        cause: CauseId,
+    ) {
         let Some(process) = self.sandbox.processes.get(&host) else { return };
         let children = self.sandbox.processes.values().filter(|other| other.parent == Some(host) && other.is_alive());
-        let not_forwarded_to: Vec<Arc<str>> = match fate {
-            // A handler may still tell them; that makes records of their own.
-            Fate::Handled => Vec::new(),
-            // With PID 1 the kernel ends everybody else.
-            Fate::Terminated if process.pid == 1 => Vec::new(),
+        let not_forwarded_to: Vec<Arc<str>> = match outcome {
+            // A handler may still forward the signal, which is recorded separately.
+            SignalOutcome::Handled => Vec::new(),
+            // When PID 1 exits, the kernel kills all other processes.
+            SignalOutcome::Terminated if process.pid == 1 => Vec::new(),
             _ => children.map(|child| format!("PID {} ({})", child.pid, child.command()).into()).collect(),
         };
-        let record = SignalFate {
+        let record = SignalRecord {
             at: self.now,
             signal,
             sender,
             pid: process.pid,
             command: process.command(),
-            fate: fate.clone(),
+            outcome: outcome.clone(),
             not_forwarded_to,
             cause,
         };
         let Some(container) = process.container else { return };
         if let Some(container) = self.sandbox.containers.get_mut(&container) {
-            container.remember(record);
+            container.record_signal(record);
         }
     }
 }

@@ -1,15 +1,15 @@
-//! Making processes: finding what a command means, forking, and becoming another program.
+//! Process creation: command lookup, `fork` and `execve`.
 
 use std::sync::Arc;
 
 use super::Kernel;
 use super::container::Environment;
+use super::cpu::CpuAccount;
 use super::descriptor::OpenId;
-use super::process::{Body, Ending, HostPid, Life, Namespace, Process, SignalSet, Waiting};
-use super::processor::Used;
-use crate::command::Run;
+use super::process::{Body, ExitStatus, HostPid, PidNamespace, Process, ProcessState, SignalSet, WaitReason};
+use crate::command::ToolProcess;
 use crate::cri::{ContainerId, ExecId};
-use crate::fs::view::Found;
+use crate::fs::view::NodeRef;
 use crate::fs::{Content, Errno, View, path};
 use crate::image::Executable;
 use crate::image::catalogue::DEFAULT_PATH;
@@ -23,54 +23,42 @@ const INTERPRETERS_MAX: usize = 4;
 /// How long a command line and its variables may be together: a quarter of a stack of 8 MiB (execve(2)).
 const ARGUMENTS_MAX: usize = 2 << 20;
 
-/// What a command line turned out to be.
 #[derive(Clone, Debug)]
-pub struct Command {
-    /// What runs.
+pub struct ResolvedCommand {
     pub executable: Arc<Executable>,
     /// Its command line; for a script, with the interpreter in front.
     pub argv: Arc<[String]>,
 }
 
-/// A process to be made.
 #[derive(Clone, Debug)]
-pub struct Spawn {
+pub struct SpawnConfig {
     /// Its parent; `None` for the first process of a container or an exec.
     pub parent: Option<HostPid>,
-    /// Its namespace.
-    pub namespace: Namespace,
-    /// Its container.
+    pub namespace: PidNamespace,
     pub container: Option<ContainerId>,
     /// The exec that it is the first process of.
     pub exec: Option<ExecId>,
-    /// Its command line.
     pub argv: Arc<[String]>,
-    /// Its variables.
     pub env: Environment,
-    /// Its folder.
     pub cwd: Arc<str>,
-    /// Its root within that of its container.
+    /// The `chroot` directory.
     pub root: Arc<str>,
-    /// Its user.
     pub user: u32,
-    /// Permission bits that its new files do not get.
     pub umask: u16,
-    /// What it holds open, references already counted.
+    /// The caller has already counted these references.
     pub descriptors: VecMap<i32, OpenId>,
-    /// What it ignores.
     pub ignored: SignalSet,
-    /// Processor time that whoever it comes from has used.
-    pub used: Used,
-    /// Why.
+    /// Inherited from the parent.
+    pub cpu: CpuAccount,
     pub cause: CauseId,
 }
 
-/// A Pod may have so many processes when nobody says less; the next fork fails. podlab's own number (the kubelet's `podPidsLimit` has
-/// no default), so that a fork bomb stays a lesson and does not stall the cluster.
+/// The most processes per Pod; further forks fail. A podlab limit (the kubelet's `podPidsLimit` has no default), so that a fork
+/// bomb cannot stall the simulation.
 const PROCESSES_MAX: usize = 128;
 
 impl Kernel<'_> {
-    /// Finds out what `argv` means to a process of `container`: by path, or by `$PATH`.
+    /// Resolves `argv[0]` by path or `$PATH`, following `#!` lines.
     ///
     /// # Errors
     /// [`Errno::NotFound`], [`Errno::Denied`], [`Errno::IsDirectory`], [`Errno::ExecFormat`].
@@ -79,15 +67,15 @@ impl Kernel<'_> {
         container: ContainerId,
         user: u32,
         cwd: &str,
-        search: Option<&str>,
+        search_path: Option<&str>,
         argv: &[String],
-    ) -> Result<Command, Errno> {
+    ) -> Result<ResolvedCommand, Errno> {
         let mut argv = argv.to_vec();
         for _ in 0..INTERPRETERS_MAX {
             let name = argv.first().ok_or(Errno::NotFound)?;
-            let (file, content) = self.program_at(container, user, cwd, search, name)?;
+            let (file, content) = self.find_executable(container, user, cwd, search_path, name)?;
             let text = match content {
-                Content::Executable(executable) => return Ok(Command { executable, argv: argv.into() }),
+                Content::Executable(executable) => return Ok(ResolvedCommand { executable, argv: argv.into() }),
                 Content::Bytes(text, _) => text,
             };
             let line = text.split(|byte| *byte == b'\n').next().unwrap_or_default();
@@ -103,24 +91,24 @@ impl Kernel<'_> {
         Err(Errno::Loop)
     }
 
-    /// The file that a name stands for, by path or by `$PATH`, and what is in it.
-    fn program_at(
+    /// Looks `name` up by path or `$PATH`; returns the file's path and content.
+    fn find_executable(
         &mut self,
         container: ContainerId,
         user: u32,
         cwd: &str,
-        search: Option<&str>,
+        search_path: Option<&str>,
         name: &str,
     ) -> Result<(String, Content), Errno> {
         let view = self.view(container, user).ok_or(Errno::NotFound)?;
         if name.contains('/') {
             let file = path::absolute(cwd, name);
-            return program(&view, &file).map(|content| (file, content));
+            return read_executable(&view, &file).map(|content| (file, content));
         }
         let mut best = Errno::NotFound;
-        for folder in search.unwrap_or(DEFAULT_PATH).split(':') {
+        for folder in search_path.unwrap_or(DEFAULT_PATH).split(':') {
             let file = path::absolute(cwd, &format!("{folder}/{name}"));
-            match program(&view, &file) {
+            match read_executable(&view, &file) {
                 Ok(content) => return Ok((file, content)),
                 Err(Errno::Denied) => best = Errno::Denied,
                 Err(_) => {}
@@ -129,22 +117,16 @@ impl Kernel<'_> {
         Err(best)
     }
 
-    /// `execve` with the variables that the process has.
-    ///
-    /// # Errors
-    /// As [`Kernel::find_command`].
-    pub fn become_command(&mut self, host: HostPid, argv: &[String]) -> Result<(), Errno> {
+    /// [`Self::execve`] with the process's current environment.
+    pub fn execv(&mut self, host: HostPid, argv: &[String]) -> Result<(), Errno> {
         let env = self.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)).ok_or(Errno::NoProcess)?;
-        self.become_command_with(host, argv, env)
+        self.execve(host, argv, env)
     }
 
-    /// `execve`: a process becomes another command, keeping its number and its descriptors.
-    ///
-    /// # Errors
-    /// As [`Kernel::find_command`].
-    pub fn become_command_with(&mut self, host: HostPid, argv: &[String], env: Environment) -> Result<(), Errno> {
-        let (command, pid) = self.command_for(host, argv, &env)?;
-        let body = self.body_of(&command, &env, pid);
+    /// Replaces the program of a process, keeping its PID and descriptors.
+    pub fn execve(&mut self, host: HostPid, argv: &[String], env: Environment) -> Result<(), Errno> {
+        let (command, pid) = self.resolve_command(host, argv, &env)?;
+        let body = self.new_body(&command, &env, pid);
         if let Some(process) = self.sandbox.processes.get_mut(&host) {
             process.argv = command.argv;
             process.env = env;
@@ -153,15 +135,12 @@ impl Kernel<'_> {
         Ok(())
     }
 
-    /// A child that is another command.
-    ///
-    /// # Errors
-    /// As [`Kernel::find_command`].
+    /// `fork` followed by `execve`.
     pub fn spawn_command(&mut self, parent: HostPid, argv: &[String], env: Environment) -> Result<HostPid, Errno> {
-        let (command, _) = self.command_for(parent, argv, &env)?;
+        let (command, _) = self.resolve_command(parent, argv, &env)?;
         let child = self.fork(parent, Body::Running).ok_or(Errno::Again)?;
         let pid = self.sandbox.processes.get(&child).map_or(0, |process| process.pid);
-        let body = self.body_of(&command, &env, pid);
+        let body = self.new_body(&command, &env, pid);
         if let Some(process) = self.sandbox.processes.get_mut(&child) {
             process.argv = command.argv;
             process.env = env;
@@ -170,38 +149,42 @@ impl Kernel<'_> {
         Ok(child)
     }
 
-    fn command_for(&mut self, host: HostPid, argv: &[String], env: &Environment) -> Result<(Command, u32), Errno> {
+    fn resolve_command(
+        &mut self,
+        host: HostPid,
+        argv: &[String],
+        env: &Environment,
+    ) -> Result<(ResolvedCommand, u32), Errno> {
         let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
         let container = process.container.ok_or(Errno::NotFound)?;
         let (user, cwd, pid) = (process.user, Arc::clone(&process.cwd), process.pid);
-        let search = env.get("PATH").map(String::as_str);
+        let search_path = env.get("PATH").map(String::as_str);
         let sizes = env.iter().map(|(name, value)| name.len() + value.len() + 2);
-        if argv.iter().map(|word| word.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
+        if argv.iter().map(|arg| arg.len() + 9).chain(sizes).sum::<usize>() > ARGUMENTS_MAX {
             return Err(Errno::TooLong);
         }
-        Ok((self.find_command(container, user, &cwd, search, argv)?, pid))
+        Ok((self.find_command(container, user, &cwd, search_path, argv)?, pid))
     }
 
-    /// The file that a name stands for.
-    pub fn which(&mut self, host: HostPid, search: Option<&str>, name: &str) -> Option<String> {
+    /// The path of the executable that `name` resolves to.
+    pub fn which(&mut self, host: HostPid, search_path: Option<&str>, name: &str) -> Option<String> {
         let process = self.sandbox.processes.get(&host)?;
         let (container, user, cwd) = (process.container?, process.user, Arc::clone(&process.cwd));
-        self.program_at(container, user, &cwd, search, name).ok().map(|(file, _)| file)
+        self.find_executable(container, user, &cwd, search_path, name).ok().map(|(file, _)| file)
     }
 
-    /// What a command does once it runs as a process.
     #[must_use]
-    pub fn body_of(&self, command: &Command, env: &Environment, pid: u32) -> Body {
+    pub fn new_body(&self, command: &ResolvedCommand, env: &Environment, pid: u32) -> Body {
         match &*command.executable {
             Executable::Program(spec) => {
-                let own = command.argv.iter().skip(1).find_map(|word| spec.subcommands.get(word));
-                let spec = own.map_or_else(|| Arc::clone(spec), |own| Arc::new(own.clone()));
+                let subcommand = command.argv.iter().skip(1).find_map(|arg| spec.subcommands.get(arg));
+                let spec = subcommand.map_or_else(|| Arc::clone(spec), |subcommand| Arc::new(subcommand.clone()));
                 Body::Program(Box::new(Program::new(spec, self.now)))
             }
             Executable::Shell(dialect) => {
                 Body::Shell(Box::new(Shell::new(*dialect, &command.argv, env, pid, self.now)))
             }
-            Executable::Tool(tool) => Body::Tool(Box::new(Run::new(tool.clone()))),
+            Executable::Tool(tool) => Body::Tool(Box::new(ToolProcess::new(tool.clone()))),
         }
     }
 
@@ -212,7 +195,7 @@ impl Kernel<'_> {
             return None;
         }
         let process = self.sandbox.processes.get(&parent)?;
-        let spawn = Spawn {
+        let spawn = SpawnConfig {
             parent: Some(parent),
             namespace: process.namespace,
             container: process.container,
@@ -225,7 +208,7 @@ impl Kernel<'_> {
             umask: process.umask,
             descriptors: process.descriptors.clone(),
             ignored: process.ignored,
-            used: process.used.inherited(),
+            cpu: process.cpu.inherited(),
             cause: process.cause,
         };
         for open in spawn.descriptors.values() {
@@ -234,26 +217,26 @@ impl Kernel<'_> {
         Some(self.spawn(spawn, body))
     }
 
-    /// Takes ended children out of the table, with how they ended.
-    pub fn collect_children(&mut self, parent: HostPid) -> Vec<(HostPid, Ending)> {
+    /// Reaps all zombie children and returns their statuses.
+    pub fn reap_children(&mut self, parent: HostPid) -> Vec<(HostPid, ExitStatus)> {
         let ended = self.sandbox.processes.values().filter(|process| process.parent == Some(parent));
-        let ended: Vec<(HostPid, Ending)> = ended
-            .filter_map(|process| match process.life {
-                Life::Zombie(ending) => Some((process.host, ending)),
-                Life::Alive | Life::Stopped => None,
+        let ended: Vec<(HostPid, ExitStatus)> = ended
+            .filter_map(|process| match process.state {
+                ProcessState::Zombie(status) => Some((process.host, status)),
+                ProcessState::Alive | ProcessState::Stopped => None,
             })
             .collect();
         for (child, _) in &ended {
-            self.forget(*child);
+            self.reap(*child);
         }
         ended
     }
 
     /// Makes a process and lets it run.
-    pub fn spawn(&mut self, spawn: Spawn, body: Body) -> HostPid {
-        let host = self.shared.host_pid();
+    pub fn spawn(&mut self, spawn: SpawnConfig, body: Body) -> HostPid {
+        let host = self.shared.allocate_pid();
         let last = self.sandbox.last_pids.get_or_insert_with(spawn.namespace, || 0);
-        // In the machine's own namespace a process has the number that it has there.
+        // With `hostPID`, the PID is the host PID.
         *last = if self.sandbox.config.host_pid { host.0 } else { *last + 1 };
         let group = spawn.parent.and_then(|parent| self.sandbox.processes.get(&parent)).map_or(host, |it| it.group);
         let process = Process {
@@ -272,15 +255,15 @@ impl Kernel<'_> {
             umask: spawn.umask,
             descriptors: spawn.descriptors,
             ignored: spawn.ignored,
-            life: Life::Alive,
-            waiting: Waiting::Time,
+            state: ProcessState::Alive,
+            waiting: WaitReason::Time,
             body,
-            since: self.now,
+            started_at: self.now,
             cause: spawn.cause,
-            wakes: 0,
+            timer_generation: 0,
             memory: 0,
-            used: spawn.used,
-            inbox: Vec::new(),
+            cpu: spawn.cpu,
+            self_signals: Vec::new(),
         };
         self.sandbox.processes.insert(host, process);
         self.sandbox.make_ready(host);
@@ -288,12 +271,12 @@ impl Kernel<'_> {
     }
 }
 
-/// What is in a file that may be run.
-fn program(view: &View<'_>, file: &str) -> Result<Content, Errno> {
+/// The content of `file`, if the user may execute it.
+fn read_executable(view: &View<'_>, file: &str) -> Result<Content, Errno> {
     match view.find(file)? {
-        Found::File(file) if view.may(file.meta, 1) => Ok(file.content.clone()),
-        Found::File(_) => Err(Errno::Denied),
-        Found::Directory(_) => Err(Errno::IsDirectory),
-        Found::Link(_) => Err(Errno::NotFound),
+        NodeRef::File(file) if view.has_permission(file.meta, 1) => Ok(file.content.clone()),
+        NodeRef::File(_) => Err(Errno::Denied),
+        NodeRef::Directory(_) => Err(Errno::IsDirectory),
+        NodeRef::Link(_) => Err(Errno::NotFound),
     }
 }

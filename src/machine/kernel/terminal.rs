@@ -1,5 +1,4 @@
-//! A terminal (tty): what stands between a person's keys and a process that reads lines. Keys are echoed, Backspace takes back,
-//! Ctrl-C interrupts, Ctrl-D ends the input, and line ends are written as `\r\n`.
+//! Terminals (ttys) and their line discipline: echo, erase, Ctrl-C, Ctrl-D and `\r\n` line ends.
 //!
 //! Models the canonical mode of termios(3), with what `ECHO`, `ICRNL`, `ISIG`, `ONLCR` do. **Not modelled.** Raw mode and
 //! everything that `stty` changes; shells with a line editor of their own get one from [`super::line_editor`].
@@ -7,39 +6,35 @@
 use std::collections::VecDeque;
 
 use super::Kernel;
-use super::descriptor::{OpenId, OpenKind, PipeId, Read};
-use super::line_editor::{Key, LineEditor};
+use super::descriptor::{OpenId, OpenKind, PipeId, ReadOutcome};
+use super::line_editor::{KeyOutcome, LineEditor};
 use super::process::HostPid;
-use crate::cri::{ContainerId, ExecId, LogStream, Sender};
+use crate::cri::{ContainerId, ExecId, LogStream, SignalSender};
 use crate::signal::Signal;
 use podlab_engine::CauseId;
 
-/// Who sits at the other end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Owner {
-    /// An exec.
+pub enum TerminalOwner {
     Exec(ExecId),
     /// A container with `tty: true`.
     Container(ContainerId),
 }
 
-/// A terminal.
 #[derive(Clone, Debug)]
 pub struct Terminal {
-    owner: Owner,
+    owner: TerminalOwner,
     editor: LineEditor,
     /// Lines to be read; an empty one is the end of the input.
     lines: VecDeque<Vec<u8>>,
-    /// The person has gone.
     is_hung_up: bool,
     /// Columns and rows.
     size: (u16, u16),
 }
 
 impl Kernel<'_> {
-    /// A new terminal. Its number is that of a pipe, so that processes can wait for it.
-    pub fn new_terminal(&mut self, owner: Owner) -> PipeId {
-        let id = PipeId(self.shared.number());
+    /// Terminals use pipe ids, so that processes can block on them in the same way.
+    pub fn new_terminal(&mut self, owner: TerminalOwner) -> PipeId {
+        let id = PipeId(self.shared.allocate_id());
         let terminal = Terminal {
             owner,
             editor: LineEditor::default(),
@@ -51,20 +46,19 @@ impl Kernel<'_> {
         id
     }
 
-    /// Someone types.
-    pub fn type_in(&mut self, id: PipeId, bytes: &[u8], cause: CauseId) {
+    pub fn terminal_input(&mut self, id: PipeId, bytes: &[u8], cause: CauseId) {
         for byte in bytes {
             let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
             let (key, echo) = terminal.editor.press(*byte);
             let owner = terminal.owner;
             let mut interrupted = None;
             match key {
-                Key::Line(line) => terminal.lines.push_back(line),
-                Key::End => terminal.lines.push_back(Vec::new()),
-                Key::Signal(signal) => interrupted = Some(signal),
-                Key::Nothing => {}
+                KeyOutcome::Line(line) => terminal.lines.push_back(line),
+                KeyOutcome::Eof => terminal.lines.push_back(Vec::new()),
+                KeyOutcome::Signal(signal) => interrupted = Some(signal),
+                KeyOutcome::Nothing => {}
             }
-            self.show(owner, &echo);
+            self.terminal_output(owner, &echo);
             if let Some(signal) = interrupted {
                 self.signal_from_terminal(owner, signal, cause);
             }
@@ -81,25 +75,25 @@ impl Kernel<'_> {
         }
     }
 
-    /// A shell with a line editor begins to read at its prompt: arrows move and recall until the line is there.
-    pub fn begin_editing(&mut self, id: PipeId) {
+    /// Activates a shell's line editor until the line is complete.
+    pub fn start_line_editing(&mut self, id: PipeId) {
         if let Some(terminal) = self.sandbox.terminals.get_mut(&id) {
-            let echo = terminal.editor.begin();
+            let echo = terminal.editor.start_editing();
             let owner = terminal.owner;
-            self.show(owner, &echo);
+            self.terminal_output(owner, &echo);
         }
     }
 
-    /// One line, or as much of it as is wanted.
-    pub(super) fn read_terminal(&mut self, id: PipeId, limit: usize) -> Read {
-        let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return Read::End };
+    /// Reads at most one line, and at most `limit` bytes.
+    pub(super) fn read_terminal(&mut self, id: PipeId, limit: usize) -> ReadOutcome {
+        let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return ReadOutcome::Eof };
         let Some(mut line) = terminal.lines.pop_front() else {
-            return if terminal.is_hung_up { Read::End } else { Read::Wait(id) };
+            return if terminal.is_hung_up { ReadOutcome::Eof } else { ReadOutcome::WouldBlock(id) };
         };
         if line.len() > limit {
             terminal.lines.push_front(line.split_off(limit));
         }
-        if line.is_empty() { Read::End } else { Read::Bytes(line) }
+        if line.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(line) }
     }
 
     /// Puts back what was read too far.
@@ -109,47 +103,46 @@ impl Kernel<'_> {
         }
     }
 
-    /// A process writes: line ends become `\r\n`.
+    /// Writes process output, converting `\n` to `\r\n`.
     pub(super) fn write_terminal(&mut self, id: PipeId, bytes: &[u8]) {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
-        let mut shown = Vec::with_capacity(bytes.len() + 8);
+        let mut output = Vec::with_capacity(bytes.len() + 8);
         for byte in bytes {
             if *byte == b'\n' {
-                shown.push(b'\r');
+                output.push(b'\r');
             }
-            shown.push(*byte);
+            output.push(*byte);
         }
         let owner = terminal.owner;
-        self.show(owner, &shown);
+        self.terminal_output(owner, &output);
     }
 
-    fn show(&mut self, owner: Owner, bytes: &[u8]) {
+    fn terminal_output(&mut self, owner: TerminalOwner, bytes: &[u8]) {
         if bytes.is_empty() {
             return;
         }
         match owner {
-            Owner::Exec(exec) => self.write_session(exec, LogStream::Stdout, bytes),
-            Owner::Container(container) => self.write_log(container, LogStream::Stdout, bytes),
+            TerminalOwner::Exec(exec) => self.write_session(exec, LogStream::Stdout, bytes),
+            TerminalOwner::Container(container) => self.write_log(container, LogStream::Stdout, bytes),
         }
     }
 
-    /// Ctrl-C and its like reach everything that the terminal's first process has started; what runs in the background
-    /// ignores them, as shells see to when they start it.
-    fn signal_from_terminal(&mut self, owner: Owner, signal: Signal, cause: CauseId) {
-        for host in self.terminal_family(owner) {
-            self.send_signal(host, signal, Sender::Kernel, cause);
+    /// Signals the terminal's main process and all its descendants. Shells start background jobs with keyboard signals ignored.
+    fn signal_from_terminal(&mut self, owner: TerminalOwner, signal: Signal, cause: CauseId) {
+        for host in self.terminal_processes(owner) {
+            self.send_signal(host, signal, SignalSender::Kernel, cause);
         }
     }
 
-    fn terminal_family(&self, owner: Owner) -> Vec<HostPid> {
+    fn terminal_processes(&self, owner: TerminalOwner) -> Vec<HostPid> {
         let first = match owner {
-            Owner::Exec(exec) => self.first_of(exec),
-            Owner::Container(container) => self.sandbox.containers.get(&container).and_then(|found| found.init),
+            TerminalOwner::Exec(exec) => self.exec_process(exec),
+            TerminalOwner::Container(container) => self.sandbox.containers.get(&container).and_then(|found| found.init),
         };
-        first.map(|first| self.family(first)).unwrap_or_default()
+        first.map(|first| self.process_tree(first)).unwrap_or_default()
     }
 
-    /// The window has another size.
+    /// Sends `SIGWINCH` if the size changed.
     pub fn resize_terminal(&mut self, id: PipeId, size: (u16, u16), cause: CauseId) {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
         let changed = std::mem::replace(&mut terminal.size, size) != size;
@@ -165,7 +158,7 @@ impl Kernel<'_> {
         self.sandbox.terminals.get(&id).map(|terminal| terminal.size)
     }
 
-    /// The person at the terminal of an exec is gone: `SIGHUP`, and nothing more to read.
+    /// Sends `SIGHUP`; reads return EOF once pending lines are consumed.
     pub(super) fn hang_up_terminal(&mut self, id: PipeId, cause: CauseId) {
         let Some(terminal) = self.sandbox.terminals.get_mut(&id) else { return };
         terminal.is_hung_up = true;

@@ -1,110 +1,105 @@
-//! A program of the catalogue as an admission webhook: rules in a file say what it makes of each AdmissionReview.
+//! A catalogue program as an admission webhook. A rules file decides the response to each AdmissionReview.
 //!
 //! ```yaml
-//! - path: /validate                      # only what is posted there; everything when absent
+//! - path: /validate                      # the request path; every path when absent
 //!   when: object.spec.replicas > 3       # CEL over request, object, oldObject; always when absent
 //!   deny: at most 3 replicas here        # refuses, with `code` (403) and `reason` (Forbidden)
 //! - patch: [{op: add, path: /metadata/labels/team, value: shop}]
 //!   warnings: [the label team was added]
-//!   latency: 2s                          # how long it thinks; all rules that hold together
+//!   latency: 2s                          # response time; that of all matching rules is added up
 //! - when: request.operation == 'DELETE'
 //!   hang: true                           # or `status: 500` for a bug, `exit: 1` for one that ends the program
 //! ```
-//! From the first to the last, every rule that holds adds its patch, warnings and latency; one that refuses, hangs or fails
-//! ends it.
+//! Rules apply in order. Each matching rule adds its patch, warnings and latency; one that denies, hangs or fails is the last.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{Program, write_line};
 use crate::cri::{HttpRequest, HttpResponse};
-use crate::image::spec::parse_span;
+use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use podlab_engine::SimDuration;
 use podlab_model::cel::{self, Scope};
 use podlab_model::{ByteString, yaml};
 
-/// What a review takes when no rule says otherwise.
-const LATENCY: SimDuration = SimDuration::from_millis(5);
+const DEFAULT_LATENCY: SimDuration = SimDuration::from_millis(5);
 
 /// What to do with reviews for which a condition holds.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 struct Rule {
-    /// Only what is posted to this path.
+    /// Match only requests to this path.
     path: Option<String>,
     /// A condition in CEL.
     when: Option<String>,
-    /// Refuses, with this message.
+    /// Deny with this message.
     deny: Option<String>,
-    /// The code of the refusal.
+    /// The status code of the denial.
     code: Option<u16>,
-    /// Its reason.
+    /// The status reason of the denial.
     reason: Option<String>,
     /// A JSON patch.
     patch: Vec<Value>,
     warnings: Vec<String>,
-    /// How long it thinks.
+    /// Added response delay.
     latency: Option<String>,
-    /// It never answers.
+    /// Never respond.
     hang: bool,
-    /// It answers with this HTTP status instead of a review.
+    /// Respond with this HTTP status instead of a review.
     status: Option<u16>,
-    /// It ends with this code.
+    /// Exit with this code after responding.
     exit: Option<i32>,
 }
 
-/// What the rules come to.
 enum Outcome {
-    /// A review.
     Review(Value),
-    /// No answer at all.
     Hang,
-    /// An HTTP error, and perhaps the end.
-    Bug(u16, Option<i32>),
+    /// The HTTP status, and an exit code if the program then exits.
+    HttpError(u16, Option<i32>),
 }
 
 impl Program {
-    /// Answers a review by the rules in a file; `None`: never.
-    pub(super) fn review(
+    /// `rules` is the path of the rules file. `None` means that the webhook hangs.
+    pub(super) fn handle_admission_review(
         &mut self,
         rules: &str,
         request: &HttpRequest,
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Option<(HttpResponse, SimDuration)> {
-        let answer = |status: u16, body: String| {
+        let json_response = |status: u16, body: String| {
             let headers = vec![("content-type".into(), "application/json".into())];
             HttpResponse::plain(status, headers, body.into_bytes().into())
         };
-        let outcome = read(rules, host, kernel).and_then(|rules| {
+        let outcome = read_rules(rules, host, kernel).and_then(|rules| {
             let review: Value =
                 serde_json::from_slice(&request.body).map_err(|error| format!("the review cannot be read: {error}"))?;
-            decide(&rules, request.path.split('?').next().unwrap_or_default(), &review)
+            apply_rules(&rules, request.path.split('?').next().unwrap_or_default(), &review)
         });
         let (outcome, latency) = match outcome {
             Ok(decided) => decided,
-            Err(why) => {
-                write_line(host, 2, &format!("webhook: {why}"), kernel);
-                return Some((answer(500, why), LATENCY));
+            Err(error) => {
+                write_line(host, 2, &format!("webhook: {error}"), kernel);
+                return Some((json_response(500, error), DEFAULT_LATENCY));
             }
         };
         match outcome {
             Outcome::Hang => None,
-            Outcome::Review(review) => Some((answer(200, review.to_string()), latency)),
-            Outcome::Bug(status, exit) => {
+            Outcome::Review(review) => Some((json_response(200, review.to_string()), latency)),
+            Outcome::HttpError(status, exit) => {
                 if let Some(code) = exit {
-                    self.end_after_answer(code, kernel.now);
+                    self.exit_after_response(code, kernel.now);
                 }
-                Some((answer(status, "panic: runtime error: invalid memory address".into()), latency))
+                Some((json_response(status, "panic: runtime error: invalid memory address".into()), latency))
             }
         }
     }
 }
 
-/// The rules as they stand in the file now.
-fn read(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<Rule>, String> {
+/// The file is read again for every review.
+fn read_rules(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<Rule>, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("the process is gone")?;
     let (container, user) = (process.container.ok_or("the process has no container")?, process.user);
     let view = kernel.view(container, user).ok_or("the container has no files")?;
@@ -118,7 +113,7 @@ fn read(path: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<Rule>,
     }
 }
 
-fn decide(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, SimDuration), String> {
+fn apply_rules(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, SimDuration), String> {
     let request = &review["request"];
     let scope = Scope::default()
         .with("request", request)
@@ -126,15 +121,15 @@ fn decide(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, SimDur
         .with("oldObject", &request["oldObject"]);
     let mut latency = SimDuration::ZERO;
     let (mut patch, mut warnings) = (Vec::new(), Vec::new());
-    let mut refusal = None;
+    let mut rejection = None;
     for rule in rules.iter().filter(|rule| rule.path.as_ref().is_none_or(|wanted| wanted == path)) {
         if let Some(condition) = &rule.when
-            && !cel::holds(condition, &scope)?
+            && !cel::evaluate_condition(condition, &scope)?
         {
             continue;
         }
-        if let Some(span) = &rule.latency {
-            latency += parse_span(span).ok_or_else(|| format!("latency: {span} is no duration"))?;
+        if let Some(duration) = &rule.latency {
+            latency += parse_duration(duration).ok_or_else(|| format!("latency: {duration} is no duration"))?;
         }
         patch.extend(rule.patch.iter().cloned());
         warnings.extend(rule.warnings.iter().cloned());
@@ -142,17 +137,17 @@ fn decide(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, SimDur
             return Ok((Outcome::Hang, latency));
         }
         if rule.status.is_some() || rule.exit.is_some() {
-            return Ok((Outcome::Bug(rule.status.unwrap_or(500), rule.exit), latency.max(LATENCY)));
+            return Ok((Outcome::HttpError(rule.status.unwrap_or(500), rule.exit), latency.max(DEFAULT_LATENCY)));
         }
         if let Some(message) = &rule.deny {
             let (code, reason) = (rule.code.unwrap_or(403), rule.reason.as_deref().unwrap_or("Forbidden"));
-            refusal = Some(json!({"code": code, "reason": reason, "message": message}));
+            rejection = Some(json!({"code": code, "reason": reason, "message": message}));
             break;
         }
     }
-    let mut response = json!({"uid": request["uid"], "allowed": refusal.is_none()});
-    if let Some(refusal) = refusal {
-        response["status"] = refusal;
+    let mut response = json!({"uid": request["uid"], "allowed": rejection.is_none()});
+    if let Some(rejection) = rejection {
+        response["status"] = rejection;
     } else if !patch.is_empty() {
         response["patchType"] = "JSONPatch".into();
         response["patch"] = json!(ByteString(Value::from(patch).to_string().into_bytes()));
@@ -161,5 +156,5 @@ fn decide(rules: &[Rule], path: &str, review: &Value) -> Result<(Outcome, SimDur
         response["warnings"] = warnings.into();
     }
     let review = json!({"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "response": response});
-    Ok((Outcome::Review(review), latency.max(LATENCY)))
+    Ok((Outcome::Review(review), latency.max(DEFAULT_LATENCY)))
 }

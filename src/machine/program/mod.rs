@@ -1,15 +1,15 @@
-//! Programs of the catalogue at work: they start, log, listen, answer, grow, take signals, drain and end as their
-//! [`ProgramSpec`](super::image::spec::ProgramSpec) says.
+//! Running catalogue programs. They start, log, listen, respond, use memory, handle signals, drain and exit as their
+//! [`ProgramSpec`](super::image::spec::ProgramSpec) describes.
 
 mod admission;
-mod ending;
-mod keep;
-pub mod life;
-mod need;
+mod control_signal;
+mod data_server;
+mod dependency;
+pub mod lifecycle;
 pub mod prometheus;
 pub mod serve;
-mod tell;
+mod shutdown;
 pub mod template;
 mod usage;
 
-pub use life::{Program, write_line};
+pub use lifecycle::{Program, write_line};

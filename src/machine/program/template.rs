@@ -1,4 +1,4 @@
-//! Filling in `${…}` in the texts of a program's description.
+//! Expands `${…}` in the templates of a program spec.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use crate::cri::HttpRequest;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
-/// What can be filled in.
+/// The variables available to a template.
 #[derive(Clone, Debug, Default)]
 pub struct Scope {
     argv: Arc<[String]>,
@@ -19,9 +19,8 @@ pub struct Scope {
 }
 
 impl Scope {
-    /// What a process knows.
     #[must_use]
-    pub fn of_process(host: HostPid, kernel: &Kernel<'_>) -> Self {
+    pub fn for_process(host: HostPid, kernel: &Kernel<'_>) -> Self {
         let Some(process) = kernel.sandbox.processes.get(&host) else { return Self::default() };
         let config = &kernel.sandbox.config;
         Self {
@@ -33,14 +32,13 @@ impl Scope {
         }
     }
 
-    /// What is known of a process from its command line and variables.
     #[must_use]
-    pub fn of_environment(argv: &Arc<[String]>, env: &Arc<BTreeMap<String, String>>, hostname: &Arc<str>) -> Self {
+    pub fn from_environment(argv: &Arc<[String]>, env: &Arc<BTreeMap<String, String>>, hostname: &Arc<str>) -> Self {
         let (argv, env, hostname) = (Arc::clone(argv), Arc::clone(env), Arc::clone(hostname));
         Self { argv, env, hostname, ..Self::default() }
     }
 
-    /// And what a request adds.
+    /// Adds the request variables; `requests` is the count so far.
     #[must_use]
     pub fn with_request(mut self, request: &HttpRequest, requests: u64) -> Self {
         let (path, query) = request.path.split_once('?').unwrap_or((&request.path, ""));
@@ -58,31 +56,30 @@ impl Scope {
         self
     }
 
-    /// And the status of the answer.
+    /// Adds `${status}`.
     #[must_use]
     pub fn with_status(mut self, status: u16) -> Self {
         self.request.insert("status", status.to_string());
         self
     }
 
-    /// Fills in a text.
     #[must_use]
-    pub fn fill(&self, text: &str) -> String {
-        let mut filled = String::with_capacity(text.len());
+    pub fn expand(&self, text: &str) -> String {
+        let mut expanded = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(start) = rest.find("${") {
-            filled.push_str(&rest[..start]);
-            let Some(end) = closing(&rest[start..]) else { break };
-            filled.push_str(&self.value(&rest[start + 2..start + end]));
+            expanded.push_str(&rest[..start]);
+            let Some(end) = closing_brace(&rest[start..]) else { break };
+            expanded.push_str(&self.value(&rest[start + 2..start + end]));
             rest = &rest[start + end + 1..];
         }
-        filled.push_str(rest);
-        filled
+        expanded.push_str(rest);
+        expanded
     }
 
     fn value(&self, expression: &str) -> String {
-        if let Some((name, word)) = expression.split_once(":+") {
-            return if self.value(name).is_empty() { String::new() } else { self.fill(word) };
+        if let Some((name, alternative)) = expression.split_once(":+") {
+            return if self.value(name).is_empty() { String::new() } else { self.expand(alternative) };
         }
         let (name, default) = expression.split_once(":-").unwrap_or((expression, ""));
         let found = match name.split_once(':') {
@@ -95,7 +92,7 @@ impl Scope {
                 name => self.request.get(name).cloned(),
             },
         };
-        found.filter(|value| !value.is_empty()).unwrap_or_else(|| self.fill(default))
+        found.filter(|value| !value.is_empty()).unwrap_or_else(|| self.expand(default))
     }
 
     /// `-name value`, `--name=value`, or the n-th plain argument.
@@ -117,8 +114,8 @@ impl Scope {
     }
 }
 
-/// Where the brace closes that is the second character of `text`; a default may hold braces of its own.
-fn closing(text: &str) -> Option<usize> {
+/// The index of the brace that closes the leading `${`. Defaults may contain nested braces.
+fn closing_brace(text: &str) -> Option<usize> {
     let mut depth = 0;
     text.char_indices().find_map(|(index, c)| {
         match c {
@@ -139,11 +136,11 @@ mod tests {
         let argv = ["http-echo", "-text=hello", "--listen", ":80", "extra"].map(String::from);
         let env = BTreeMap::from([("PORT".to_owned(), "8080".to_owned())]);
         let scope = Scope { argv: argv.into(), env: env.into(), hostname: "web-1".into(), ..Scope::default() };
-        assert_eq!(scope.fill("${arg:text} on ${arg:listen:-:5678}"), "hello on :80");
-        assert_eq!(scope.fill("${env:PORT}/${env:NONE:-x} ${hostname}"), "8080/x web-1");
-        assert_eq!(scope.fill("${env:PORT:+set}${env:NONE:+set}"), "set");
-        assert_eq!(scope.fill("${env:NONE:-I am ${hostname}}!"), "I am web-1!");
+        assert_eq!(scope.expand("${arg:text} on ${arg:listen:-:5678}"), "hello on :80");
+        assert_eq!(scope.expand("${env:PORT}/${env:NONE:-x} ${hostname}"), "8080/x web-1");
+        assert_eq!(scope.expand("${env:PORT:+set}${env:NONE:+set}"), "set");
+        assert_eq!(scope.expand("${env:NONE:-I am ${hostname}}!"), "I am web-1!");
         let request = HttpRequest::get(80, "/work?ms=5");
-        assert_eq!(scope.with_request(&request, 3).fill("${path} ${query:ms}ms ${requests}"), "/work 5ms 3");
+        assert_eq!(scope.with_request(&request, 3).expand("${path} ${query:ms}ms ${requests}"), "/work 5ms 3");
     }
 }

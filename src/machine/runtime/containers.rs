@@ -1,22 +1,22 @@
-//! Calls about containers: make, start, signal, look, exec, logs, remove.
+//! Container calls: create, start, signal, status, exec, logs and remove.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Machine;
 use crate::cri::{
-    Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId, Happening, LogLine,
-    MachineEvent, MountSource, ProcessInfo, RuntimeError, SandboxId, Sender, SignalFate,
+    Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId, LogLine, MachineEvent,
+    MachineEventKind, MountSource, ProcessInfo, RuntimeError, SandboxId, SignalRecord, SignalSender,
 };
 use crate::fs::path;
 use crate::image::Image;
 use crate::image::catalogue::DEFAULT_PATH;
 use crate::kernel::container::{Container, Environment, Log};
-use crate::kernel::process::Life;
+use crate::kernel::process::ProcessState;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime};
 
-/// The last 4096 bytes of the termination message are kept. Source: `pkg/kubelet/container/runtime.go`.
+/// The termination message is truncated to this many bytes. Source: `pkg/kubelet/container/runtime.go`.
 const TERMINATION_MESSAGE_MAX: usize = 4096;
 
 impl Machine {
@@ -48,7 +48,7 @@ impl Machine {
                 return Err(RuntimeError::Mount(format!("volume {} is not mounted on the node", handle.0)));
             }
         }
-        let id = ContainerId(self.number());
+        let id = ContainerId(self.allocate_id());
         let holder = self.sandboxes.get_mut(&sandbox).ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
         let holder = Arc::make_mut(holder);
         let env = environment(&config, &image, &holder.config.hostname);
@@ -65,13 +65,13 @@ impl Machine {
             created_at: now,
             started_at: None,
             init: None,
-            inlet: None,
+            stdin_sink: None,
             exit: None,
             log: Log::default(),
-            fates: Vec::new(),
-            ends: Vec::new(),
+            signal_records: Vec::new(),
+            process_exits: Vec::new(),
             memory: 0,
-            cpu_ended: 0,
+            exited_cpu_micros: 0,
         };
         holder.containers.insert(id, container);
         self.containers.insert(id, sandbox);
@@ -84,9 +84,9 @@ impl Machine {
     /// [`RuntimeError::Start`] when the command cannot be run: the container has then exited with code 128.
     pub fn start_container(&mut self, now: SimTime, id: ContainerId, cause: CauseId) -> Result<(), RuntimeError> {
         self.catch_up(now);
-        let sandbox = self.home(id)?;
+        let sandbox = self.sandbox_id_of(id)?;
         let mut result = Ok(());
-        self.within(now, sandbox, |kernel| result = kernel.start(id, cause));
+        self.with_kernel(now, sandbox, |kernel| result = kernel.start(id, cause));
         result
     }
 
@@ -102,23 +102,23 @@ impl Machine {
         cause: CauseId,
     ) -> Result<(), RuntimeError> {
         self.catch_up(now);
-        let sandbox = self.home(id)?;
+        let sandbox = self.sandbox_id_of(id)?;
         let first = self.container(id).and_then(|container| container.init);
         let first = first.ok_or(RuntimeError::WrongState("CONTAINER_EXITED"))?;
-        self.within(now, sandbox, |kernel| kernel.send_signal(first, signal, Sender::Outside, cause));
+        self.with_kernel(now, sandbox, |kernel| kernel.send_signal(first, signal, SignalSender::Runtime, cause));
         Ok(())
     }
 
-    /// Gives a container other resources while it runs (`UpdateContainerResources`).
+    /// Resizes a running container (`UpdateContainerResources`).
     ///
     /// # Errors
     /// [`RuntimeError::NotFound`].
     pub fn update_container(&mut self, now: SimTime, id: ContainerId, cgroup: Cgroup) -> Result<(), RuntimeError> {
         self.catch_up(now);
-        // What was used so far was used under the old bounds.
+        // Usage so far is accounted under the old limits.
         self.settle_cpu(now);
-        let sandbox = self.home(id)?;
-        self.within(now, sandbox, |kernel| {
+        let sandbox = self.sandbox_id_of(id)?;
+        self.with_kernel(now, sandbox, |kernel| {
             if let Some(container) = kernel.sandbox.containers.get_mut(&id) {
                 let config = Arc::make_mut(&mut container.config);
                 config.memory_limit = cgroup.memory_limit;
@@ -129,17 +129,17 @@ impl Machine {
         Ok(())
     }
 
-    /// Forgets a container that does not run, with its files and its log.
+    /// Removes a container with its files and log, killing it if it still runs.
     pub fn remove_container(&mut self, now: SimTime, id: ContainerId, cause: CauseId) {
         self.catch_up(now);
-        let Ok(sandbox) = self.home(id) else { return };
+        let Ok(sandbox) = self.sandbox_id_of(id) else { return };
         if let Some(home) = self.sandboxes.get(&sandbox)
             && let Some(container) = home.containers.get(&id)
         {
-            self.obituaries.keep(home, container);
+            self.terminated.record(home, container);
         }
-        self.within(now, sandbox, |kernel| {
-            kernel.end_container(id, crate::kernel::process::Ending::Signal(Signal::Kill), cause);
+        self.with_kernel(now, sandbox, |kernel| {
+            kernel.exit_container(id, crate::kernel::process::ExitStatus::Signal(Signal::Kill), cause);
             if let Some(container) = kernel.sandbox.containers.remove(&id) {
                 let freed = container.layer_bytes + container.log.bytes;
                 let disk = &mut kernel.shared.disk;
@@ -148,16 +148,14 @@ impl Machine {
             }
         });
         self.containers.remove(&id);
-        self.cpu.forget(id);
+        self.cpu.remove(id);
     }
 
-    /// What the runtime knows of a container.
     #[must_use]
     pub fn container_status(&self, id: ContainerId) -> Option<ContainerStatus> {
         self.container(id).map(Container::status)
     }
 
-    /// A container with all that is known about it.
     #[must_use]
     pub fn container(&self, id: ContainerId) -> Option<&Container> {
         self.sandboxes.get(self.containers.get(&id)?)?.containers.get(&id)
@@ -173,13 +171,12 @@ impl Machine {
         self.container(id).into_iter().flat_map(|container| container.log.lines())
     }
 
-    /// What became of the signals sent to a container's processes, oldest first.
+    /// The signals sent to a container's processes, oldest first.
     #[must_use]
-    pub fn signal_fates(&self, id: ContainerId) -> &[SignalFate] {
-        self.container(id).map_or(&[], |container| &container.fates)
+    pub fn signal_records(&self, id: ContainerId) -> &[SignalRecord] {
+        self.container(id).map_or(&[], |container| &container.signal_records)
     }
 
-    /// The processes of a sandbox.
     #[must_use]
     pub fn processes(&self, id: SandboxId) -> Vec<ProcessInfo> {
         let Some(sandbox) = self.sandboxes.get(&id) else { return Vec::new() };
@@ -189,14 +186,14 @@ impl Machine {
             parent: process.parent.map_or(0, parent_of),
             container: process.container,
             command: process.command(),
-            is_zombie: matches!(process.life, Life::Zombie(_)),
-            since: process.since,
+            is_zombie: matches!(process.state, ProcessState::Zombie(_)),
+            since: process.started_at,
             handles: Signal::ALL.into_iter().filter(|signal| process.body.handles(*signal).is_some()).collect(),
         };
         sandbox.processes.values().map(info).collect()
     }
 
-    /// The last words that a container left in its termination message file; empty when it left none.
+    /// The contents of the termination message file; empty if there is none.
     #[must_use]
     pub fn termination_message(&self, id: ContainerId) -> String {
         let Some(container) = self.container(id) else { return String::new() };
@@ -209,25 +206,25 @@ impl Machine {
         String::from_utf8_lossy(&bytes[..bytes.len().min(TERMINATION_MESSAGE_MAX)]).into_owned()
     }
 
-    /// Runs a command inside a running container. [`Happening::ExecFinished`], [`Happening::ExecFailed`] or
-    /// [`Happening::ExecTimedOut`] tells how it ended.
+    /// Runs a command in a running container. Completes with [`MachineEventKind::ExecFinished`],
+    /// [`MachineEventKind::ExecFailed`] or [`MachineEventKind::ExecTimedOut`].
     pub fn exec(&mut self, now: SimTime, id: ContainerId, config: ExecConfig, cause: CauseId) -> ExecId {
         self.catch_up(now);
-        let exec = ExecId(self.number());
-        match self.home(id) {
+        let exec = ExecId(self.allocate_id());
+        match self.sandbox_id_of(id) {
             Ok(sandbox) => {
                 self.execs.insert(exec, sandbox);
-                self.within(now, sandbox, |kernel| kernel.begin_exec(exec, id, config, cause));
+                self.with_kernel(now, sandbox, |kernel| kernel.start_exec(exec, id, config, cause));
             }
             Err(error) => {
-                let what = Happening::ExecFailed { exec, error };
+                let what = MachineEventKind::ExecFailed { exec, error };
                 self.shared.events.push(MachineEvent { at: now, cause, what });
             }
         }
         exec
     }
 
-    pub(super) fn home(&self, id: ContainerId) -> Result<SandboxId, RuntimeError> {
+    pub(super) fn sandbox_id_of(&self, id: ContainerId) -> Result<SandboxId, RuntimeError> {
         if !self.is_on {
             return Err(RuntimeError::Down);
         }

@@ -1,11 +1,11 @@
-//! Processor time as the kernel hands it out: what every container asked for, held within its limit and within the machine.
+//! CPU allocation: each container's demand, capped by its limit and by the machine's capacity.
 //!
-//! Models `cpu.stat` of cgroup v2. Accounts are settled when somebody looks ([`Machine::settle_cpu`]), never by a clock: what was
-//! asked for since the last look is granted up to the container's quota (`cpu.max`), and when the machine has not that much, in
-//! proportion to the requests (`cpu.weight`). Everything is counted in microseconds.
+//! Models `cpu.stat` of cgroup v2. Accounts are settled on read ([`Machine::settle_cpu`]), not by a timer. Demand since the
+//! last settlement is granted up to the container's quota (`cpu.max`) and, under contention, in proportion to requests
+//! (`cpu.weight`). All times are in microseconds.
 //!
-//! **Simplified.** A container that is throttled loses the time that it did not get; its requests are not answered later. All
-//! containers are weighed in one row, not by quality of service and Pod first.
+//! **Simplified.** A throttled container loses the time it did not get; its responses are not delayed. Weights are flat,
+//! without the QoS and Pod cgroup hierarchy.
 
 use std::collections::BTreeMap;
 
@@ -29,19 +29,18 @@ pub(super) struct CpuAccounts {
 #[derive(Clone, Copy, Debug, Default)]
 struct Account {
     settled_at: SimTime,
-    asked: u64,
+    demanded: u64,
     granted: u64,
 }
 
-/// A container that wants time.
-struct Wish {
+struct Demand {
     id: ContainerId,
     micros: u64,
     weight: u64,
 }
 
 impl CpuAccounts {
-    pub(super) fn forget(&mut self, id: ContainerId) {
+    pub(super) fn remove(&mut self, id: ContainerId) {
         self.containers.remove(&id);
     }
 }
@@ -49,26 +48,26 @@ impl CpuAccounts {
 impl Machine {
     /// Settles the accounts of all containers; cheap enough to be done whenever somebody reads them.
     pub fn settle_cpu(&mut self, now: SimTime) {
-        let mut wishes = Vec::new();
+        let mut demands = Vec::new();
         for sandbox in self.sandboxes.values() {
-            let asked = asked(sandbox, now);
-            for (id, asked) in asked {
+            let demanded = demanded(sandbox, now);
+            for (id, demanded) in demanded {
                 let Some(container) = sandbox.containers.get(&id) else { continue };
-                let begun = container.started_at.unwrap_or(now);
-                let fresh = Account { settled_at: begun, ..Account::default() };
+                let started = container.started_at.unwrap_or(now);
+                let fresh = Account { settled_at: started, ..Account::default() };
                 let account = self.cpu.containers.entry(id).or_insert(fresh);
-                let passed = now.since(account.settled_at).as_micros();
-                let mut micros = asked.saturating_sub(account.asked);
+                let elapsed = now.since(account.settled_at).as_micros();
+                let mut micros = demanded.saturating_sub(account.demanded);
                 if let Some(limit) = container.config.cpu_limit_milli {
-                    micros = micros.min(share(passed, limit));
+                    micros = micros.min(cpu_time(elapsed, limit));
                 }
-                (account.asked, account.settled_at) = (account.asked.max(asked), now);
-                wishes.push(Wish { id, micros, weight: container.config.cpu_request_milli.max(WEIGHT_MIN) });
+                (account.demanded, account.settled_at) = (account.demanded.max(demanded), now);
+                demands.push(Demand { id, micros, weight: container.config.cpu_request_milli.max(WEIGHT_MIN) });
             }
         }
-        let passed = now.since(self.cpu.settled_at).as_micros();
+        let elapsed = now.since(self.cpu.settled_at).as_micros();
         self.cpu.settled_at = now;
-        for (id, micros) in grant(wishes, share(passed, self.config.cpu_milli)) {
+        for (id, micros) in grant(demands, cpu_time(elapsed, self.config.cpu_milli)) {
             self.cpu.machine += micros;
             if let Some(account) = self.cpu.containers.get_mut(&id) {
                 account.granted += micros;
@@ -78,50 +77,50 @@ impl Machine {
 
     /// Processor time that a container was granted, in microseconds, as of the last [`settle_cpu`](Self::settle_cpu).
     #[must_use]
-    pub fn cpu_of(&self, id: ContainerId) -> u64 {
+    pub fn container_cpu_micros(&self, id: ContainerId) -> u64 {
         self.cpu.containers.get(&id).map_or(0, |account| account.granted)
     }
 
     /// Processor time that was granted to all containers that ever ran here, in microseconds.
     #[must_use]
-    pub fn cpu_of_all(&self) -> u64 {
+    pub fn total_cpu_micros(&self) -> u64 {
         self.cpu.machine
     }
 }
 
-/// What the containers of a sandbox have asked for since they began.
-fn asked(sandbox: &Sandbox, now: SimTime) -> BTreeMap<ContainerId, u64> {
-    let begun = sandbox.containers.values().filter(|container| container.started_at.is_some());
-    let mut asked: BTreeMap<_, _> = begun.map(|container| (container.id, container.cpu_ended)).collect();
+/// The CPU time that each container of a sandbox has demanded since it started.
+fn demanded(sandbox: &Sandbox, now: SimTime) -> BTreeMap<ContainerId, u64> {
+    let started = sandbox.containers.values().filter(|container| container.started_at.is_some());
+    let mut demanded: BTreeMap<_, _> = started.map(|container| (container.id, container.exited_cpu_micros)).collect();
     for process in sandbox.processes.values().filter(|process| process.is_alive()) {
-        if let Some(asked) = process.container.and_then(|id| asked.get_mut(&id)) {
-            *asked += process.cpu_spent(now, &sandbox.config.hostname);
+        if let Some(demanded) = process.container.and_then(|id| demanded.get_mut(&id)) {
+            *demanded += process.cpu_spent(now, &sandbox.config.hostname);
         }
     }
-    asked
+    demanded
 }
 
-/// So much of a time that has passed, in thousandths of a processor.
-fn share(micros: u64, milli: u64) -> u64 {
+/// The CPU time that `milli` millicores provide in `micros`.
+fn cpu_time(micros: u64, milli: u64) -> u64 {
     u64::try_from(u128::from(micros) * u128::from(milli) / 1_000).unwrap_or(u64::MAX)
 }
 
-/// Shares out what there is: who wants no more than its weight gives gets it, the rest is shared among the others.
-fn grant(mut wishes: Vec<Wish>, mut left: u64) -> Vec<(ContainerId, u64)> {
-    // In ascending order of want per weight; compared crosswise, without fractions.
-    wishes.sort_by(|one, two| {
+/// Weighted max-min fairness: demands below their fair share are met, and the surplus goes to the others.
+fn grant(mut demands: Vec<Demand>, mut left: u64) -> Vec<(ContainerId, u64)> {
+    // Ascending by demand per weight, cross-multiplied to avoid fractions.
+    demands.sort_by(|one, two| {
         let (one_side, two_side) =
             (u128::from(one.micros) * u128::from(two.weight), u128::from(two.micros) * u128::from(one.weight));
         one_side.cmp(&two_side).then(one.id.cmp(&two.id))
     });
-    let mut weights: u64 = wishes.iter().map(|wish| wish.weight).sum();
-    let mut granted = Vec::with_capacity(wishes.len());
-    for wish in wishes {
-        let fair = u64::try_from(u128::from(left) * u128::from(wish.weight) / u128::from(weights.max(1)));
-        let micros = wish.micros.min(fair.unwrap_or(u64::MAX));
+    let mut weights: u64 = demands.iter().map(|demand| demand.weight).sum();
+    let mut granted = Vec::with_capacity(demands.len());
+    for demand in demands {
+        let fair = u64::try_from(u128::from(left) * u128::from(demand.weight) / u128::from(weights.max(1)));
+        let micros = demand.micros.min(fair.unwrap_or(u64::MAX));
         left -= micros;
-        weights -= wish.weight;
-        granted.push((wish.id, micros));
+        weights -= demand.weight;
+        granted.push((demand.id, micros));
     }
     granted
 }
@@ -130,21 +129,24 @@ fn grant(mut wishes: Vec<Wish>, mut left: u64) -> Vec<(ContainerId, u64)> {
 mod tests {
     use super::*;
 
-    fn granted(wishes: &[(u64, u64)], left: u64) -> Vec<u64> {
-        let wish =
-            |(id, (micros, weight)): (u64, &(u64, u64))| Wish { id: ContainerId(id), micros: *micros, weight: *weight };
-        let mut granted = grant((0..).zip(wishes).map(wish).collect(), left);
+    fn granted(demands: &[(u64, u64)], left: u64) -> Vec<u64> {
+        let demand = |(id, (micros, weight)): (u64, &(u64, u64))| Demand {
+            id: ContainerId(id),
+            micros: *micros,
+            weight: *weight,
+        };
+        let mut granted = grant((0..).zip(demands).map(demand).collect(), left);
         granted.sort_unstable();
         granted.into_iter().map(|(_, micros)| micros).collect()
     }
 
     #[test]
-    fn enough_for_all_is_given_to_all() {
+    fn uncontended_demand_is_fully_granted() {
         assert_eq!(granted(&[(300, 100), (200, 2)], 1_000), [300, 200]);
     }
 
     #[test]
-    fn too_little_is_shared_by_requests_and_nobody_gets_more_than_it_wants() {
+    fn contended_cpu_is_shared_by_weight_up_to_demand() {
         assert_eq!(granted(&[(1_000, 300), (1_000, 100)], 400), [300, 100]);
         assert_eq!(granted(&[(50, 300), (1_000, 100), (1_000, 100)], 450), [50, 200, 200]);
     }

@@ -1,4 +1,4 @@
-//! Images of the catalogue that are more than one program, or less than one.
+//! Tests of images with subcommands or the wrong architecture, and of termination records.
 
 use crate::cri::*;
 use crate::runtime::tests::Bench;
@@ -35,7 +35,7 @@ fn the_first_argument_says_what_agnhost_is() {
 }
 
 #[test]
-fn what_was_built_for_another_processor_ends_with_an_exec_format_error() {
+fn a_wrong_architecture_exits_with_an_exec_format_error() {
     let mut bench = Bench::new();
     let id = bench.image("podlab/arm-only");
     bench.seconds(1);
@@ -44,7 +44,7 @@ fn what_was_built_for_another_processor_ends_with_an_exec_format_error() {
 }
 
 #[test]
-fn what_becomes_of_a_signalled_container_is_remembered_after_its_removal() {
+fn termination_records_survive_container_removal() {
     let mut bench = Bench::new();
     let sandbox = bench.sandbox(SandboxConfig { namespace: "shop".into(), name: "web".into(), ..Default::default() });
     let id =
@@ -53,9 +53,9 @@ fn what_becomes_of_a_signalled_container_is_remembered_after_its_removal() {
     bench.machine.signal(bench.now, id, Signal::Quit, podlab_engine::CauseId::NONE).unwrap();
     bench.seconds(1);
     bench.machine.remove_sandbox(bench.now, sandbox, podlab_engine::CauseId::NONE);
-    let known = bench.machine.obituaries("shop", "web");
+    let known = bench.machine.termination_records("shop", "web");
     assert_eq!(known.len(), 1);
-    assert_eq!((known[0].fates[0].signal, known[0].exit.as_ref().unwrap().code), (Signal::Quit, 0));
+    assert_eq!((known[0].signal_records[0].signal, known[0].exit.as_ref().unwrap().code), (Signal::Quit, 0));
     assert!(known[0].lines.iter().any(|line| line.text.contains("gracefully shutting down")));
-    assert_eq!(bench.machine.obituaries("shop", "other"), []);
+    assert_eq!(bench.machine.termination_records("shop", "other"), []);
 }

@@ -1,16 +1,16 @@
-//! Calls about images: pulling, looking, removing.
+//! Image calls: pull, status, import and remove.
 
 use std::sync::Arc;
 
 use super::Machine;
-use crate::cri::{Credentials, Happening, ImageInfo, MachineEvent, PullId, RuntimeError};
+use crate::cri::{Credentials, ImageInfo, MachineEvent, MachineEventKind, PullId, RuntimeError};
 use crate::image::Reference;
 use crate::image::store::Pull;
-use crate::kernel::shared::Wake;
+use crate::kernel::shared::Timer;
 use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
-    /// Begins to pull an image; [`Happening::ImagePulled`] or [`Happening::ImagePullFailed`] tells how it ended.
+    /// Starts a pull. Completes with [`MachineEventKind::ImagePulled`] or [`MachineEventKind::ImagePullFailed`].
     ///
     /// # Errors
     /// [`RuntimeError::InvalidImageName`], [`RuntimeError::Down`].
@@ -26,50 +26,54 @@ impl Machine {
             return Err(RuntimeError::Down);
         }
         let reference = parse(image)?;
-        let id = PullId(self.number());
-        let pull = Pull { id, reference, credentials, asked_at: now, began_at: now, cause };
+        let id = PullId(self.allocate_id());
+        let pull = Pull { id, reference, credentials, requested_at: now, started_at: now, cause };
         if self.config.serialize_pulls && !self.images.running.is_empty() {
             self.images.waiting.push_back(pull);
         } else {
-            self.begin_pull(now, pull);
+            self.start_pull(now, pull);
         }
         Ok(id)
     }
 
-    fn begin_pull(&mut self, now: SimTime, mut pull: Pull) {
-        pull.began_at = now;
+    fn start_pull(&mut self, now: SimTime, mut pull: Pull) {
+        pull.started_at = now;
         let speed = self.config.pull_bytes_per_second;
-        let takes = self.images.duration(&pull, &self.catalogue, &self.registries, speed);
-        self.shared.wake_at(now + takes, Wake::Pull(pull.id));
+        let duration = self.images.pull_duration(&pull, &self.catalogue, &self.registries, speed);
+        self.shared.schedule(now + duration, Timer::Pull(pull.id));
         self.images.running.push(pull);
     }
 
-    /// The time of a pull is over.
     pub(super) fn finish_pull(&mut self, now: SimTime, id: PullId) {
         let Some(index) = self.images.running.iter().position(|pull| pull.id == id) else { return };
         let pull = self.images.running.remove(index);
-        let what = match self.images.outcome(&pull, &self.catalogue, &self.registries) {
+        let what = match self.images.pull_result(&pull, &self.catalogue, &self.registries) {
             Ok(image) if image.info.size > self.shared.disk.free() => {
                 let full = pull.reference.to_string();
                 let why = "write /var/lib/containerd/io.containerd.content.v1.content/ingest: no space left on device";
                 let error = format!(
                     "rpc error: code = Unknown desc = failed to pull and unpack image \"{full}\": failed to copy: {why}"
                 );
-                Happening::ImagePullFailed { pull: id, error: error.into() }
+                MachineEventKind::ImagePullFailed { pull: id, error: error.into() }
             }
             Ok(image) => {
                 let info = image.info.clone();
                 if self.images.insert(image) {
                     self.shared.disk.used += info.size;
                 }
-                let took = now.since(pull.began_at);
-                Happening::ImagePulled { pull: id, image: info, took, took_with_waiting: now.since(pull.asked_at) }
+                let took = now.since(pull.started_at);
+                MachineEventKind::ImagePulled {
+                    pull: id,
+                    image: info,
+                    took,
+                    took_with_waiting: now.since(pull.requested_at),
+                }
             }
-            Err(error) => Happening::ImagePullFailed { pull: id, error: error.into() },
+            Err(error) => MachineEventKind::ImagePullFailed { pull: id, error: error.into() },
         };
         self.shared.events.push(MachineEvent { at: now, cause: pull.cause, what });
         if let Some(next) = self.images.waiting.pop_front() {
-            self.begin_pull(now, next);
+            self.start_pull(now, next);
         }
     }
 
@@ -104,8 +108,7 @@ impl Machine {
         Ok(info)
     }
 
-    /// Puts an image of the catalogue on the machine from an archive (`ctr image import`): no registry vouches for it, so it is
-    /// known by its own ID only.
+    /// Imports a catalogue image as if from an archive (`ctr image import`). It has no registry digest, only its ID.
     ///
     /// # Errors
     /// [`RuntimeError::InvalidImageName`], [`RuntimeError::ImageMissing`].

@@ -1,16 +1,16 @@
-//! The machine as a whole, and the calls of the container runtime.
+//! [`Machine`]: a simulated host and its container runtime API.
 
 pub mod component;
 pub mod containers;
 pub mod cpu;
+mod host_pid;
 pub mod images;
 mod monitor;
-mod neighbours;
-pub mod obituary;
 pub mod sandboxes;
 pub mod sessions;
 pub mod sockets;
 mod start;
+pub mod terminated;
 pub mod usage;
 pub mod volumes;
 
@@ -21,35 +21,35 @@ use super::cri::{ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, R
 use super::image::Catalogue;
 use super::image::store::Store;
 use super::kernel::process::HostPid;
-use super::kernel::shared::{Shared, Wake};
+use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
 use cpu::CpuAccounts;
 use podlab_engine::SimTime;
 
-/// One computer.
+/// One simulated host.
 ///
-/// Calls happen at the instant they name; the caller sees to it that time does not run backwards. What happens because of
-/// a call, or because time passes, comes out of [`Machine::advance`].
+/// Each call takes the current time, which must not run backwards. [`Machine::advance`] returns the events caused by calls and
+/// by the passing of time.
 #[derive(Clone, Debug)]
 pub struct Machine {
     config: Arc<MachineConfig>,
     catalogue: Arc<Catalogue>,
     registries: Registries,
-    /// Bytes by which a fault has filled the disk.
-    filler: u64,
-    /// Files with which one has.
-    inode_filler: u64,
+    /// Disk bytes taken by an injected fault.
+    filler_bytes: u64,
+    /// Inodes taken by an injected fault.
+    filler_inodes: u64,
     images: Store,
     sandboxes: BTreeMap<SandboxId, Arc<Sandbox>>,
     containers: BTreeMap<ContainerId, SandboxId>,
     execs: BTreeMap<ExecId, SandboxId>,
     sockets: BTreeMap<SocketId, SandboxId>,
-    asked: BTreeMap<OutgoingId, SandboxId>,
+    outgoing_requests: BTreeMap<OutgoingId, SandboxId>,
     is_on: bool,
-    /// How often it was switched on again.
+    /// Number of reboots.
     boots: u64,
     cpu: CpuAccounts,
-    obituaries: obituary::Obituaries,
+    terminated: terminated::TerminatedContainers,
     shared: Shared,
 }
 
@@ -58,30 +58,29 @@ impl Machine {
     #[must_use]
     pub fn new(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
         // Ids of different machines must differ: the machine's name decides where its numbers begin.
-        let spread = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-        let first = config.name.bytes().fold(0xcbf2_9ce4_8422_2325, spread) << 24 >> 1;
+        let fnv1a = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+        let first = config.name.bytes().fold(0xcbf2_9ce4_8422_2325, fnv1a) << 24 >> 1;
         let shared = Shared::new(&config, first);
         Self {
             config: Arc::new(config),
             catalogue,
             registries: Registries::new(),
-            filler: 0,
-            inode_filler: 0,
+            filler_bytes: 0,
+            filler_inodes: 0,
             images: Store::default(),
             sandboxes: BTreeMap::new(),
             containers: BTreeMap::new(),
             execs: BTreeMap::new(),
             sockets: BTreeMap::new(),
-            asked: BTreeMap::new(),
+            outgoing_requests: BTreeMap::new(),
             is_on: true,
             boots: 0,
             cpu: CpuAccounts::default(),
-            obituaries: obituary::Obituaries::default(),
+            terminated: terminated::TerminatedContainers::default(),
             shared,
         }
     }
 
-    /// How large it is.
     #[must_use]
     pub fn config(&self) -> &MachineConfig {
         &self.config
@@ -93,7 +92,6 @@ impl Machine {
         &self.catalogue
     }
 
-    /// How registries behave, for changing it.
     pub fn registries_mut(&mut self) -> &mut Registries {
         &mut self.registries
     }
@@ -101,41 +99,43 @@ impl Machine {
     /// When something happens here next; `None` on an idle machine.
     #[must_use]
     pub fn next_at(&self) -> Option<SimTime> {
-        let told = self.shared.events.first().map(|event| event.at);
-        match (told, self.shared.agenda.next_at()) {
-            (Some(told), Some(next)) => Some(told.min(next)),
-            (told, next) => told.or(next),
+        let first_event = self.shared.events.first().map(|event| event.at);
+        match (first_event, self.shared.agenda.next_at()) {
+            (Some(first_event), Some(next)) => Some(first_event.min(next)),
+            (first_event, next) => first_event.or(next),
         }
     }
 
-    /// Lets time pass until `now` and tells what happened since the last call, oldest first.
+    /// Advances to `now` and returns the events since the last call, oldest first.
     pub fn advance(&mut self, now: SimTime) -> Vec<MachineEvent> {
         self.catch_up(now);
         std::mem::take(&mut self.shared.events)
     }
 
-    /// Everything that is due until `now`.
+    /// Fires all timers that are due by `now`.
     pub(super) fn catch_up(&mut self, now: SimTime) {
         while self.shared.agenda.next_at().is_some_and(|at| at <= now) {
-            let Some((at, wake)) = self.shared.agenda.pop() else { return };
-            match wake {
-                Wake::Process(sandbox, host, wish) => self.wake_process(at, sandbox, host, wish),
-                Wake::Answer(sandbox, socket) => self.within(at, sandbox, |kernel| kernel.answer_due(socket)),
-                Wake::ExecTimeout(sandbox, exec) => self.within(at, sandbox, |kernel| kernel.time_out_exec(exec)),
-                Wake::Pull(pull) => self.finish_pull(at, pull),
+            let Some((at, timer)) = self.shared.agenda.pop() else { return };
+            match timer {
+                Timer::Process(sandbox, host, generation) => self.wake_process(at, sandbox, host, generation),
+                Timer::Response(sandbox, socket) => {
+                    self.with_kernel(at, sandbox, |kernel| kernel.send_response(socket))
+                }
+                Timer::ExecTimeout(sandbox, exec) => self.with_kernel(at, sandbox, |kernel| kernel.time_out_exec(exec)),
+                Timer::Pull(pull) => self.finish_pull(at, pull),
             }
         }
     }
 
-    fn wake_process(&mut self, at: SimTime, sandbox: SandboxId, host: HostPid, wish: u32) {
-        self.within(at, sandbox, |kernel| kernel.wake(host, wish));
+    fn wake_process(&mut self, at: SimTime, sandbox: SandboxId, host: HostPid, generation: u32) {
+        self.with_kernel(at, sandbox, |kernel| kernel.wake(host, generation));
     }
 
-    /// Does something in a sandbox and lets its processes run.
-    pub(super) fn within(&mut self, now: SimTime, id: SandboxId, act: impl FnOnce(&mut Kernel<'_>)) {
+    /// Calls `act` on a sandbox's kernel, then runs its processes until they block.
+    pub(super) fn with_kernel(&mut self, now: SimTime, id: SandboxId, act: impl FnOnce(&mut Kernel<'_>)) {
         if self.sandboxes.get(&id).is_some_and(|sandbox| sandbox.config.host_pid) {
             let others = self.sandboxes.iter().filter(|(other, _)| **other != id);
-            self.shared.neighbours = others.map(|(_, sandbox)| Arc::clone(sandbox)).collect();
+            self.shared.other_sandboxes = others.map(|(_, sandbox)| Arc::clone(sandbox)).collect();
             self.shared.images = self.images.iter().map(Arc::clone).collect();
         }
         let Some(sandbox) = self.sandboxes.get_mut(&id) else { return };
@@ -144,29 +144,29 @@ impl Machine {
             Kernel { now, sandbox: Arc::make_mut(sandbox), shared: &mut self.shared, root: Arc::default() };
         act(&mut kernel);
         kernel.run();
-        self.note_events(first_new, id);
-        self.shared.neighbours.clear();
+        self.index_events(first_new, id);
+        self.shared.other_sandboxes.clear();
         self.shared.images.clear();
-        self.deliver_abroad(now);
+        self.deliver_cross_pod_signals(now);
         if self.shared.memory_used > self.shared.memory_capacity {
-            self.kill_for_memory(now);
+            self.run_oom_killer(now);
         }
     }
 
-    /// Keeps the way from ids to sandboxes up to date.
-    fn note_events(&mut self, first_new: usize, sandbox: SandboxId) {
-        use super::cri::Happening;
+    /// Updates the id-to-sandbox indexes from new events.
+    fn index_events(&mut self, first_new: usize, sandbox: SandboxId) {
+        use super::cri::MachineEventKind;
         for event in &self.shared.events[first_new..] {
             match &event.what {
-                Happening::Outgoing { request, .. } => {
-                    self.asked.insert(*request, sandbox);
+                MachineEventKind::Outgoing { request, .. } => {
+                    self.outgoing_requests.insert(*request, sandbox);
                 }
-                Happening::SocketDone { socket, .. } => {
+                MachineEventKind::SocketDone { socket, .. } => {
                     self.sockets.remove(socket);
                 }
-                Happening::ExecFinished { exec, .. }
-                | Happening::ExecFailed { exec, .. }
-                | Happening::ExecTimedOut { exec, .. } => {
+                MachineEventKind::ExecFinished { exec, .. }
+                | MachineEventKind::ExecFailed { exec, .. }
+                | MachineEventKind::ExecTimedOut { exec, .. } => {
                     self.execs.remove(exec);
                 }
                 _ => {}
@@ -174,8 +174,8 @@ impl Machine {
         }
     }
 
-    fn number(&mut self) -> u64 {
-        self.shared.number()
+    fn allocate_id(&mut self) -> u64 {
+        self.shared.allocate_id()
     }
 }
 

@@ -1,10 +1,10 @@
-//! Calls about programs that watch others: what a Prometheus knows and reads, and what servers have answered.
+//! Monitoring calls: access to a Prometheus container's state and files, and servers' response counters.
 
 use std::collections::BTreeMap;
 
 use super::Machine;
 use crate::cri::ContainerId;
-use crate::fs::view::Found;
+use crate::fs::view::NodeRef;
 use crate::kernel::Body;
 use crate::program::Program;
 use crate::program::prometheus::Monitor;
@@ -21,29 +21,29 @@ impl Machine {
         }
     }
 
-    /// How many requests a container has answered with each status; nothing when it is no server.
+    /// Responses sent per HTTP status; `None` if there are none.
     #[must_use]
-    pub fn answered(&self, id: ContainerId) -> Option<&BTreeMap<u16, u64>> {
-        self.program(id).map(Program::answered).filter(|answered| !answered.is_empty())
+    pub fn response_counts(&self, id: ContainerId) -> Option<&BTreeMap<u16, u64>> {
+        self.program(id).map(Program::responses_by_status).filter(|response_counts| !response_counts.is_empty())
     }
 
-    /// How often the first process of a container was told to read its files again.
+    /// How often the main process was signalled to reload its configuration.
     #[must_use]
-    pub fn hangups(&self, id: ContainerId) -> u32 {
-        self.program(id).map_or(0, Program::hangups)
+    pub fn sighup_count(&self, id: ContainerId) -> u32 {
+        self.program(id).map_or(0, Program::sighup_count)
     }
 
-    /// What a Prometheus knows.
+    /// The state of a Prometheus container.
     #[must_use]
     pub fn monitor(&self, id: ContainerId) -> Option<&Monitor> {
         self.program(id).and_then(Program::monitor)
     }
 
-    /// Lets a Prometheus take something in.
+    /// Mutable access to the state of a Prometheus container.
     pub fn with_monitor<R>(&mut self, now: SimTime, id: ContainerId, act: impl FnOnce(&mut Monitor) -> R) -> Option<R> {
         let sandbox = self.containers.get(&id).copied()?;
         let mut result = None;
-        self.within(now, sandbox, |kernel| {
+        self.with_kernel(now, sandbox, |kernel| {
             let first = kernel.sandbox.containers.get(&id).and_then(|container| container.init);
             let process = first.and_then(|first| kernel.sandbox.processes.get_mut(&first));
             if let Some(Body::Program(program)) = process.map(|process| &mut process.body) {
@@ -53,16 +53,16 @@ impl Machine {
         result
     }
 
-    /// The files of a container that a pattern means, with their texts; only the last part may hold a `*`.
-    pub fn texts(&mut self, now: SimTime, id: ContainerId, pattern: &str) -> Vec<(String, String)> {
+    /// The path and text of each file that matches `pattern`; only its last component may contain a `*`.
+    pub fn read_matching_files(&mut self, now: SimTime, id: ContainerId, pattern: &str) -> Vec<(String, String)> {
         let (folder, last) = pattern.rsplit_once('/').unwrap_or(("", pattern));
         let mut names = vec![last.to_owned()];
-        if let Some((beginning, end)) = last.split_once('*') {
-            let is_meant = |name: &str| name.starts_with(beginning) && name.ends_with(end) && !name.starts_with("..");
+        if let Some((prefix, end)) = last.split_once('*') {
+            let is_match = |name: &str| name.starts_with(prefix) && name.ends_with(end) && !name.starts_with("..");
             names.clear();
-            self.look(now, id, |view| {
-                if let Ok(Found::Directory(found)) = view.find(folder) {
-                    names.extend(found.iter().map(|(name, _)| name.to_string()).filter(|name| is_meant(name)));
+            self.with_view(now, id, |view| {
+                if let Ok(NodeRef::Directory(found)) = view.find(folder) {
+                    names.extend(found.iter().map(|(name, _)| name.to_string()).filter(|name| is_match(name)));
                 }
             });
         }

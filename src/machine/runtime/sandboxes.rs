@@ -1,4 +1,4 @@
-//! Calls about sandboxes, and switching the machine off and on.
+//! Sandbox calls, and powering the machine off and on.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -6,12 +6,12 @@ use std::sync::Arc;
 
 use super::Machine;
 use crate::cri::{
-    Exit, ExitReason, Happening, MachineEvent, RuntimeError, SandboxConfig, SandboxId, SocketId, SocketOutcome,
+    Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId, SocketId, SocketOutcome,
 };
 use crate::image::ProgramSpec;
-use crate::kernel::process::{Body, Ending, Namespace, SignalSet};
-use crate::kernel::processor::Used;
-use crate::kernel::spawn::Spawn;
+use crate::kernel::cpu::CpuAccount;
+use crate::kernel::process::{Body, ExitStatus, PidNamespace, SignalSet};
+use crate::kernel::spawn::SpawnConfig;
 use crate::kernel::{Sandbox, UMASK};
 use crate::program::Program;
 use crate::signal::Signal;
@@ -32,15 +32,15 @@ impl Machine {
         if !self.is_on {
             return Err(RuntimeError::Down);
         }
-        let id = SandboxId(self.number());
+        let id = SandboxId(self.allocate_id());
         let shares = config.share_processes;
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
         if shares {
-            self.within(now, id, |kernel| {
+            self.with_kernel(now, id, |kernel| {
                 let pause = pause();
-                let spawn = Spawn {
+                let spawn = SpawnConfig {
                     parent: None,
-                    namespace: Namespace::Pod,
+                    namespace: PidNamespace::Pod,
                     container: None,
                     exec: None,
                     argv: Arc::new(["/pause".to_owned()]),
@@ -51,7 +51,7 @@ impl Machine {
                     umask: UMASK,
                     descriptors: VecMap::new(),
                     ignored: SignalSet::default(),
-                    used: Used::default(),
+                    cpu: CpuAccount::default(),
                     cause,
                 };
                 let body = Body::Program(Box::new(Program::new(Arc::new(pause), kernel.now)));
@@ -66,17 +66,17 @@ impl Machine {
         if let Some(sandbox) = self.sandboxes.get_mut(&id) {
             let sandbox = Arc::make_mut(sandbox);
             Arc::make_mut(&mut sandbox.config).ip = Some(ip);
-            // The address stands in /etc/hosts.
+            // Regenerate /etc/hosts, which contains the address.
             sandbox.pod_files = Default::default();
         }
     }
 
-    /// The largest packet that Pods here send, as the network plugin has set it up.
+    /// Sets the MTU that the network plugin has configured.
     pub fn set_pod_mtu(&mut self, mtu: u32) {
         self.shared.pod_mtu = mtu;
     }
 
-    /// The processors that containers without their own share.
+    /// Sets the CPU pool of containers without exclusive CPUs.
     pub fn set_shared_cpus(&mut self, cpus: Vec<u32>) {
         self.shared.shared_cpus = cpus;
     }
@@ -84,33 +84,33 @@ impl Machine {
     /// Takes the network away and kills what still runs.
     pub fn stop_sandbox(&mut self, now: SimTime, id: SandboxId, cause: CauseId) {
         self.catch_up(now);
-        self.within(now, id, |kernel| {
+        self.with_kernel(now, id, |kernel| {
             kernel.sandbox.is_ready = false;
             let running: Vec<_> = kernel.sandbox.containers.keys().copied().collect();
             for container in running {
-                kernel.end_container(container, Ending::Signal(Signal::Kill), cause);
+                kernel.exit_container(container, ExitStatus::Signal(Signal::Kill), cause);
             }
             let left: Vec<_> = kernel.sandbox.processes.keys().copied().collect();
             for process in left {
-                kernel.end_process(process, Ending::Signal(Signal::Kill), cause);
+                kernel.exit_process(process, ExitStatus::Signal(Signal::Kill), cause);
             }
             kernel.sandbox.processes.clear();
         });
     }
 
-    /// Forgets a stopped sandbox and its containers with their logs.
+    /// Stops and removes a sandbox, with its containers and their logs.
     pub fn remove_sandbox(&mut self, now: SimTime, id: SandboxId, cause: CauseId) {
         self.stop_sandbox(now, id, cause);
         let Some(sandbox) = self.sandboxes.remove(&id) else { return };
         for (container, state) in &sandbox.containers {
-            self.obituaries.keep(&sandbox, state);
+            self.terminated.record(&sandbox, state);
             self.containers.remove(container);
             let disk = &mut self.shared.disk;
             disk.used = disk.used.saturating_sub(state.layer_bytes + state.log.bytes);
             disk.inodes_used = disk.inodes_used.saturating_sub(state.inodes());
         }
         self.execs.retain(|_, sandbox| *sandbox != id);
-        self.asked.retain(|_, sandbox| *sandbox != id);
+        self.outgoing_requests.retain(|_, sandbox| *sandbox != id);
         self.drop_sockets_of(now, id);
     }
 
@@ -119,7 +119,7 @@ impl Machine {
             self.sockets.iter().filter(|(_, sandbox)| **sandbox == id).map(|(socket, _)| *socket).collect();
         for socket in lost {
             self.sockets.remove(&socket);
-            let what = Happening::SocketDone { socket, outcome: SocketOutcome::Reset, took: Default::default() };
+            let what = MachineEventKind::SocketDone { socket, outcome: SocketOutcome::Reset, took: Default::default() };
             self.shared.events.push(MachineEvent { at: now, cause: CauseId::NONE, what });
         }
     }
@@ -129,19 +129,17 @@ impl Machine {
         self.sandboxes.values().map(|sandbox| &**sandbox)
     }
 
-    /// One sandbox.
     #[must_use]
     pub fn sandbox(&self, id: SandboxId) -> Option<&Sandbox> {
         self.sandboxes.get(&id).map(|sandbox| &**sandbox)
     }
 
-    /// Whether the machine is switched on.
     #[must_use]
     pub fn is_on(&self) -> bool {
         self.is_on
     }
 
-    /// The power goes: every process is gone without a word, and nobody is told. Disks keep what was written.
+    /// Simulates power loss: all processes vanish and no events are emitted. Disk contents survive.
     pub fn power_off(&mut self, now: SimTime, cause: CauseId) {
         self.catch_up(now);
         self.is_on = false;
@@ -149,7 +147,7 @@ impl Machine {
             let sandbox = Arc::make_mut(sandbox);
             for container in sandbox.containers.values_mut().filter(|container| container.init.is_some()) {
                 let reason = ExitReason::Unknown;
-                container.end(Exit { code: 255, signal: None, reason, message: "".into(), at: now, cause });
+                container.mark_exited(Exit { code: 255, signal: None, reason, message: "".into(), at: now, cause });
                 container.memory = 0;
             }
             sandbox.is_ready = false;
@@ -159,13 +157,13 @@ impl Machine {
             sandbox.pipes.clear();
             sandbox.listeners.clear();
             sandbox.connections.clear();
-            sandbox.asked.clear();
+            sandbox.pending_requests.clear();
             sandbox.execs.clear();
         }
         self.images.running.clear();
         self.images.waiting.clear();
         self.execs.clear();
-        self.asked.clear();
+        self.outgoing_requests.clear();
         self.sockets.clear();
         self.shared.agenda = podlab_engine::Agenda::new();
         self.shared.memory_used = 0;
@@ -173,14 +171,14 @@ impl Machine {
         self.shared.volumes.retain(|_, volume| !volume.options.in_memory);
     }
 
-    /// The power is back: containers that ran have exited with code 255, sandboxes are not ready.
+    /// Boots again. Containers that were running have exited with code 255, and sandboxes are not ready.
     pub fn power_on(&mut self, now: SimTime) {
         self.catch_up(now);
         self.is_on = true;
         self.boots += 1;
     }
 
-    /// How often it was switched on again.
+    /// Number of reboots.
     #[must_use]
     pub fn boots(&self) -> u64 {
         self.boots

@@ -1,4 +1,4 @@
-//! People at containers: what they see of what they type.
+//! Tests of interactive exec and attach sessions.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ fn container(image: &str) -> ContainerConfig {
 }
 
 impl Console {
-    fn exec(image: &str, argv: &[&str], live: Live) -> Self {
+    fn exec(image: &str, argv: &[&str], live: StreamOptions) -> Self {
         let mut bench = Bench::new();
         let container = bench.start(container(image));
         let argv = argv.iter().map(|word| (*word).to_owned()).collect();
@@ -29,34 +29,36 @@ impl Console {
     }
 
     fn terminal(image: &str, argv: &[&str]) -> Self {
-        Self::exec(image, argv, Live { stdin: true, tty: true })
+        Self::exec(image, argv, StreamOptions { stdin: true, tty: true })
     }
 
     fn type_in(&mut self, text: &str) -> String {
-        self.bench.machine.feed(self.bench.now, self.exec, text.as_bytes(), CauseId::NONE);
-        self.look()
+        self.bench.machine.write_stdin(self.bench.now, self.exec, text.as_bytes(), CauseId::NONE);
+        self.read_output()
     }
 
-    /// What has been shown since the last look, and the exit code.
-    fn look(&mut self) -> String {
+    /// The output since the last call, and the exit code.
+    fn read_output(&mut self) -> String {
         self.bench.seconds(1);
-        let told = std::mem::replace(&mut self.seen, self.bench.told.len());
+        let start = std::mem::replace(&mut self.seen, self.bench.events.len());
         let text = |event: &MachineEvent| match &event.what {
-            Happening::ExecOutput { exec, bytes, .. } if *exec == self.exec => {
+            MachineEventKind::ExecOutput { exec, bytes, .. } if *exec == self.exec => {
                 String::from_utf8_lossy(bytes).into_owned()
             }
-            Happening::ExecFinished { exec, exit_code, .. } if *exec == self.exec => format!("[exit {exit_code}]"),
-            Happening::ExecFailed { error, .. } => error.to_string(),
+            MachineEventKind::ExecFinished { exec, exit_code, .. } if *exec == self.exec => {
+                format!("[exit {exit_code}]")
+            }
+            MachineEventKind::ExecFailed { error, .. } => error.to_string(),
             _ => String::new(),
         };
-        self.bench.told[told..].iter().map(text).collect()
+        self.bench.events[start..].iter().map(text).collect()
     }
 }
 
 #[test]
 fn a_shell_at_a_terminal_prompts_echoes_and_ends() {
     let mut console = Console::terminal("busybox:1.36", &["sh"]);
-    assert_eq!(console.look(), "/ # ");
+    assert_eq!(console.read_output(), "/ # ");
     assert_eq!(console.type_in("echo $((1+2)"), "echo $((1+2)");
     assert_eq!(console.type_in(")\r"), ")\r\n3\r\n/ # ");
     assert_eq!(console.type_in("cd /etc\r"), "cd /etc\r\n/etc # ");
@@ -72,7 +74,7 @@ fn a_shell_at_a_terminal_prompts_echoes_and_ends() {
 #[test]
 fn ctrl_c_ends_the_command_and_ctrl_d_the_shell() {
     let mut console = Console::terminal("busybox:1.36", &["sh"]);
-    console.look();
+    console.read_output();
     assert_eq!(console.type_in("sleep 100\r"), "sleep 100\r\n");
     assert_eq!(console.type_in("\x03"), "^C\r\n/ # ");
     assert_eq!(console.type_in("echo $?\r"), "echo $?\r\n130\r\n/ # ");
@@ -81,33 +83,33 @@ fn ctrl_c_ends_the_command_and_ctrl_d_the_shell() {
     assert_eq!(console.type_in("\x04"), "/ # ");
     assert_eq!(console.type_in("\x04"), "\r\n[exit 0]");
     let mut console = Console::terminal("busybox:1.36", &["sleep", "100"]);
-    console.look();
+    console.read_output();
     assert_eq!(console.type_in("\x03"), "^C[exit 130]");
 }
 
 #[test]
-fn each_family_has_its_prompt() {
+fn each_shell_has_its_prompt() {
     let mut bash = Console::terminal("nginx:1.27", &["bash"]);
-    assert_eq!(bash.look(), "root@pod:/# ");
+    assert_eq!(bash.read_output(), "root@pod:/# ");
     assert_eq!(bash.type_in("exit\r"), "exit\r\nexit\r\n[exit 0]");
     let mut dash = Console::terminal("nginx:1.27", &["sh"]);
-    assert_eq!(dash.look(), "# ");
+    assert_eq!(dash.read_output(), "# ");
     assert_eq!(dash.type_in("nope\r"), "nope\r\nsh: 1: nope: not found\r\n# ");
 }
 
 #[test]
 fn a_pipe_feeds_commands_one_by_one() {
-    let live = Live { stdin: true, tty: false };
+    let live = StreamOptions { stdin: true, tty: false };
     let mut console = Console::exec("busybox:1.36", &["sh"], live);
-    assert_eq!(console.look(), "");
+    assert_eq!(console.read_output(), "");
     assert_eq!(console.type_in("echo one\nread x; echo \"<$x>\"\nrest of it\ncat <<E\n"), "one\n<rest of it>\n");
     assert_eq!(console.type_in("here\nE\nfalse\n"), "here\n");
-    console.bench.machine.end_input(console.bench.now, console.exec);
-    assert_eq!(console.look(), "[exit 1]");
+    console.bench.machine.close_stdin(console.bench.now, console.exec);
+    assert_eq!(console.read_output(), "[exit 1]");
 }
 
 #[test]
-fn whoever_attaches_sees_what_comes_and_types_into_it() {
+fn attach_streams_output_and_accepts_input() {
     let mut bench = Bench::new();
     let command = ["sh"].map(str::to_owned).to_vec();
     let config = ContainerConfig { command, stdin: true, tty: true, ..container("busybox:1.36") };
@@ -115,7 +117,7 @@ fn whoever_attaches_sees_what_comes_and_types_into_it() {
     bench.seconds(1);
     let exec = bench.machine.attach(bench.now, container, true, CauseId::NONE).unwrap();
     let mut console = Console { bench, container, exec, seen: 0 };
-    assert_eq!(console.look(), "");
+    assert_eq!(console.read_output(), "");
     assert_eq!(console.type_in("echo hi\r"), "echo hi\r\nhi\r\n/ # ");
     assert_eq!(console.type_in("exit 4\r"), "exit 4\r\n[exit 0]");
     let exit = console.bench.machine.container_status(console.container).unwrap().exit.unwrap();
@@ -126,7 +128,7 @@ fn whoever_attaches_sees_what_comes_and_types_into_it() {
 }
 
 #[test]
-fn the_first_who_leaves_takes_the_input_along() {
+fn stdin_once_closes_with_the_first_client() {
     let mut bench = Bench::new();
     let command = ["cat"].map(str::to_owned).to_vec();
     let config = ContainerConfig { command, stdin: true, stdin_once: true, ..container("busybox:1.36") };
@@ -134,17 +136,17 @@ fn the_first_who_leaves_takes_the_input_along() {
     let exec = bench.machine.attach(bench.now, container, true, CauseId::NONE).unwrap();
     let mut console = Console { bench, container, exec, seen: 0 };
     assert_eq!(console.type_in("data\n"), "data\n");
-    console.bench.machine.end_input(console.bench.now, exec);
-    assert_eq!(console.look(), "[exit 0]");
+    console.bench.machine.close_stdin(console.bench.now, exec);
+    assert_eq!(console.read_output(), "[exit 0]");
 }
 
 #[test]
 fn tar_takes_files_out_and_brings_them_in() {
-    let live = Live { stdin: true, tty: false };
+    let live = StreamOptions { stdin: true, tty: false };
     let mut console = Console::exec("busybox:1.36", &["tar", "cf", "-", "/etc/hostname"], live);
     console.bench.seconds(1);
-    let archive = console.bench.told.iter().find_map(|event| match &event.what {
-        Happening::ExecOutput { bytes, stream: LogStream::Stdout, .. } => Some(bytes.to_vec()),
+    let archive = console.bench.events.iter().find_map(|event| match &event.what {
+        MachineEventKind::ExecOutput { bytes, stream: LogStream::Stdout, .. } => Some(bytes.to_vec()),
         _ => None,
     });
     let archive = archive.unwrap();
@@ -153,22 +155,22 @@ fn tar_takes_files_out_and_brings_them_in() {
     let config = ExecConfig { argv, live: Some(live), ..Default::default() };
     let (now, container) = (console.bench.now, console.container);
     let exec = console.bench.machine.exec(now, container, config, CauseId::NONE);
-    console.bench.machine.feed(now, exec, &archive, CauseId::NONE);
-    console.bench.machine.end_input(now, exec);
+    console.bench.machine.write_stdin(now, exec, &archive, CauseId::NONE);
+    console.bench.machine.close_stdin(now, exec);
     console.exec = exec;
-    assert_eq!(console.look(), "[exit 0]");
+    assert_eq!(console.read_output(), "[exit 0]");
     let argv = ["cat", "/tmp/etc/hostname"].map(str::to_owned).to_vec();
     let config = ExecConfig { argv, live: Some(live), ..Default::default() };
     console.exec = console.bench.machine.exec(console.bench.now, container, config, CauseId::NONE);
-    assert_eq!(console.look(), "pod\n[exit 0]");
+    assert_eq!(console.read_output(), "pod\n[exit 0]");
 }
 
 #[test]
 fn clients_of_data_servers_have_prompts_of_their_own() {
     let script = "redis-server > /dev/null & sleep 1; exec redis-cli";
     let mut redis = Console::terminal("redis:8", &["sh", "-c", script]);
-    redis.look();
-    assert_eq!(redis.look(), "127.0.0.1:6379> ");
+    redis.read_output();
+    assert_eq!(redis.read_output(), "127.0.0.1:6379> ");
     assert_eq!(redis.type_in("incr a\r"), "incr a\r\n(integer) 1\r\n127.0.0.1:6379> ");
     assert_eq!(redis.type_in("select 1\r"), "select 1\r\nOK\r\n127.0.0.1:6379[1]> ");
     assert_eq!(redis.type_in("multi\r"), "multi\r\nOK\r\n127.0.0.1:6379[1](TX)> ");
@@ -179,8 +181,8 @@ fn clients_of_data_servers_have_prompts_of_their_own() {
 
     let script = "POSTGRES_PASSWORD=x postgres > /dev/null 2>&1 & sleep 3; exec psql -U postgres";
     let mut psql = Console::terminal("postgres:18", &["sh", "-c", script]);
-    (0..3).for_each(|_| drop(psql.look()));
-    assert_eq!(psql.look(), "psql (18.3)\r\nType \"help\" for help.\r\n\r\npostgres=# ");
+    (0..3).for_each(|_| drop(psql.read_output()));
+    assert_eq!(psql.read_output(), "psql (18.3)\r\nType \"help\" for help.\r\n\r\npostgres=# ");
     assert_eq!(psql.type_in("create table i\r"), "create table i\r\npostgres-# ");
     assert_eq!(psql.type_in("(a int);\r"), "(a int);\r\nCREATE TABLE\r\npostgres=# ");
     assert_eq!(psql.type_in("begin;\r"), "begin;\r\nBEGIN\r\npostgres=*# ");

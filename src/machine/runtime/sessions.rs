@@ -1,13 +1,13 @@
-//! Calls about people who are connected with a container: attaching, typing, leaving.
+//! Calls for streaming sessions: attach, input, resize and disconnect.
 
 use super::Machine;
 use crate::cri::{ContainerId, ContainerState, ExecId, RuntimeError};
 use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
-    /// Attaches to the standard streams of a running container, from now on. What it writes comes as
-    /// [`Happening::ExecOutput`](crate::Happening::ExecOutput); when it ends,
-    /// [`Happening::ExecFinished`](crate::Happening::ExecFinished) follows.
+    /// Attaches to the standard streams of a running container. New output arrives as
+    /// [`ExecOutput`](crate::MachineEventKind::ExecOutput), and its exit as
+    /// [`ExecFinished`](crate::MachineEventKind::ExecFinished).
     ///
     /// # Errors
     /// [`RuntimeError::NotFound`], [`RuntimeError::WrongState`], [`RuntimeError::Down`].
@@ -19,45 +19,44 @@ impl Machine {
         cause: CauseId,
     ) -> Result<ExecId, RuntimeError> {
         self.catch_up(now);
-        let sandbox = self.home(id)?;
+        let sandbox = self.sandbox_id_of(id)?;
         if self.container(id).is_none_or(|container| container.state != ContainerState::Running) {
             return Err(RuntimeError::WrongState("CONTAINER_EXITED"));
         }
-        let exec = ExecId(self.number());
+        let exec = ExecId(self.allocate_id());
         self.execs.insert(exec, sandbox);
-        self.within(now, sandbox, |kernel| kernel.begin_attach(exec, id, takes_input, cause));
+        self.with_kernel(now, sandbox, |kernel| kernel.start_attach(exec, id, takes_input, cause));
         Ok(exec)
     }
 
-    /// Someone types into a live exec or an attached container.
-    pub fn feed(&mut self, now: SimTime, exec: ExecId, bytes: &[u8], cause: CauseId) {
+    /// Sends input to a streaming exec or an attached container.
+    pub fn write_stdin(&mut self, now: SimTime, exec: ExecId, bytes: &[u8], cause: CauseId) {
         self.catch_up(now);
         if let Some(sandbox) = self.execs.get(&exec).copied() {
-            self.within(now, sandbox, |kernel| kernel.feed(exec, bytes, cause));
+            self.with_kernel(now, sandbox, |kernel| kernel.write_stdin(exec, bytes, cause));
         }
     }
 
-    /// Nothing more will be typed.
-    pub fn end_input(&mut self, now: SimTime, exec: ExecId) {
+    pub fn close_stdin(&mut self, now: SimTime, exec: ExecId) {
         self.catch_up(now);
         if let Some(sandbox) = self.execs.get(&exec).copied() {
-            self.within(now, sandbox, |kernel| kernel.end_input(exec));
+            self.with_kernel(now, sandbox, |kernel| kernel.close_stdin(exec));
         }
     }
 
-    /// The window of a person has another size: columns, rows.
+    /// Resizes the session's terminal to (columns, rows).
     pub fn resize(&mut self, now: SimTime, exec: ExecId, size: (u16, u16), cause: CauseId) {
         self.catch_up(now);
         if let Some(sandbox) = self.execs.get(&exec).copied() {
-            self.within(now, sandbox, |kernel| kernel.resize(exec, size, cause));
+            self.with_kernel(now, sandbox, |kernel| kernel.resize(exec, size, cause));
         }
     }
 
-    /// The person has gone.
+    /// Handles a client disconnect.
     pub fn hang_up(&mut self, now: SimTime, exec: ExecId, cause: CauseId) {
         self.catch_up(now);
         if let Some(sandbox) = self.execs.get(&exec).copied() {
-            self.within(now, sandbox, |kernel| kernel.hang_up(exec, cause));
+            self.with_kernel(now, sandbox, |kernel| kernel.hang_up(exec, cause));
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The runtime seen from the kubelet: what happens when, and with which code.
+//! Tests of the runtime as the kubelet sees it: timing, events and exit codes.
 
 use std::sync::Arc;
 
@@ -7,34 +7,34 @@ use crate::cri::*;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimDuration};
 
-/// A machine, its clock, and what it told so far.
+/// A machine, its clock, and the events emitted so far.
 #[derive(Clone)]
 pub(crate) struct Bench {
     pub(crate) machine: Machine,
     pub(crate) now: SimTime,
-    pub(crate) told: Vec<MachineEvent>,
+    pub(crate) events: Vec<MachineEvent>,
 }
 
 impl Bench {
     pub(crate) fn new() -> Self {
         let catalogue = Arc::new(Catalogue::built_in().unwrap());
         let machine = Machine::new(MachineConfig::worker("node-1"), catalogue);
-        Self { machine, now: SimTime::ZERO, told: Vec::new() }
+        Self { machine, now: SimTime::ZERO, events: Vec::new() }
     }
 
     /// Lets time pass, stopping at each instant at which something happens.
-    pub(crate) fn pass(&mut self, span: SimDuration) {
-        let end = self.now + span;
+    pub(crate) fn advance(&mut self, duration: SimDuration) {
+        let end = self.now + duration;
         while let Some(at) = self.machine.next_at().filter(|at| *at <= end) {
             self.now = self.now.max(at);
-            self.told.extend(self.machine.advance(self.now));
+            self.events.extend(self.machine.advance(self.now));
         }
         self.now = end;
-        self.told.extend(self.machine.advance(end));
+        self.events.extend(self.machine.advance(end));
     }
 
     pub(crate) fn seconds(&mut self, seconds: u64) {
-        self.pass(SimDuration::from_secs(seconds));
+        self.advance(SimDuration::from_secs(seconds));
     }
 
     pub(crate) fn sandbox(&mut self, config: SandboxConfig) -> SandboxId {
@@ -84,13 +84,13 @@ impl Bench {
 
     pub(crate) fn outcomes(&self) -> Vec<String> {
         let outcome = |event: &MachineEvent| match &event.what {
-            Happening::SocketDone { outcome: SocketOutcome::Answered(response), took, .. } => {
+            MachineEventKind::SocketDone { outcome: SocketOutcome::Answered(response), took, .. } => {
                 Some(format!("{} {} after {took}", event.at, response.status))
             }
-            Happening::SocketDone { outcome, .. } => Some(format!("{} {outcome:?}", event.at)),
+            MachineEventKind::SocketDone { outcome, .. } => Some(format!("{} {outcome:?}", event.at)),
             _ => None,
         };
-        self.told.iter().filter_map(outcome).collect()
+        self.events.iter().filter_map(outcome).collect()
     }
 }
 
@@ -183,12 +183,12 @@ fn commands_that_cannot_run_fail_as_runc_says() {
 fn pulls_take_their_time_and_fail_with_containerds_words() {
     let mut bench = Bench::new();
     let mut pull = |image: &str| {
-        let from = bench.told.len();
+        let from = bench.events.len();
         bench.machine.pull_image(bench.now, image, Vec::new(), CauseId::NONE).unwrap();
         bench.seconds(60);
-        match &bench.told[from].what {
-            Happening::ImagePulled { image, took, .. } => format!("{} {} {took}", image.reference, image.size),
-            Happening::ImagePullFailed { error, .. } => error.to_string(),
+        match &bench.events[from].what {
+            MachineEventKind::ImagePulled { image, took, .. } => format!("{} {} {took}", image.reference, image.size),
+            MachineEventKind::ImagePullFailed { error, .. } => error.to_string(),
             other => format!("{other:?}"),
         }
     };

@@ -1,16 +1,16 @@
-//! What containers, and the machine, use at this moment.
+//! Resource usage of containers and of the machine, and the system OOM killer.
 
 use super::Machine;
-use crate::cri::{ContainerId, Happening, SandboxId, Usage};
+use crate::cri::{ContainerId, MachineEventKind, SandboxId, Usage};
 use crate::fs::path::base_name;
 use crate::kernel::Container;
-use crate::kernel::process::Ending;
+use crate::kernel::process::ExitStatus;
 use podlab_engine::{CauseId, SimTime};
 
 impl Machine {
-    /// The machine itself has no memory left: the kernel kills the process with the highest score. That is its share of
-    /// memory in thousandths plus `oom_score_adj` (proc(5)); with `memory.oom.group` its whole container goes.
-    pub(super) fn kill_for_memory(&mut self, now: SimTime) {
+    /// Kills the container with the highest OOM score: its share of memory in thousandths plus `oom_score_adj` (proc(5)). The
+    /// whole container dies because of `memory.oom.group`.
+    pub(super) fn run_oom_killer(&mut self, now: SimTime) {
         let capacity = self.config.memory_bytes.max(1);
         let score = |container: &Container| {
             let share = i64::try_from(container.memory * 1_000 / capacity).unwrap_or(i64::MAX);
@@ -20,9 +20,9 @@ impl Machine {
         let Some(victim) = running.max_by_key(|container| (score(container), container.id)) else { return };
         let (container, sandbox) = (victim.id, victim.sandbox);
         let process = victim.argv.first().map_or("", |name| base_name(name)).into();
-        self.within(now, sandbox, |kernel| {
-            kernel.emit(CauseId::NONE, Happening::SystemOom { container, process });
-            kernel.end_container(container, Ending::Memory, CauseId::NONE);
+        self.with_kernel(now, sandbox, |kernel| {
+            kernel.emit(CauseId::NONE, MachineEventKind::SystemOom { container, process });
+            kernel.exit_container(container, ExitStatus::OomKilled, CauseId::NONE);
         });
     }
 
@@ -34,7 +34,7 @@ impl Machine {
         };
         let Some(container) = sandbox.containers.get(&id) else { return Usage::default() };
         let processes = sandbox.processes.values().filter(|process| process.container == Some(id));
-        let mut usage = of_files(container);
+        let mut usage = disk_usage(container);
         for process in processes.filter(|process| process.is_alive()) {
             usage.processes += 1;
             usage.memory_bytes += process.memory;
@@ -100,6 +100,6 @@ fn sum(left: Usage, right: Usage) -> Usage {
     }
 }
 
-fn of_files(container: &Container) -> Usage {
+fn disk_usage(container: &Container) -> Usage {
     Usage { disk_bytes: container.layer_bytes + container.log.bytes, ..Usage::default() }
 }

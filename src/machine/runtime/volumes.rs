@@ -1,10 +1,10 @@
-//! Calls about volumes, and looking at files from outside.
+//! Volume calls, disk faults, and access to a container's files.
 
 use std::sync::Arc;
 
 use super::Machine;
 use crate::cri::{ContainerId, VolumeHandle, VolumeOptions};
-use crate::fs::view::Found;
+use crate::fs::view::NodeRef;
 use crate::fs::{Directory, Errno, View, Volume};
 use podlab_engine::SimTime;
 
@@ -17,7 +17,7 @@ impl Machine {
         self.shared.volumes.entry(handle).or_insert_with(empty);
     }
 
-    /// Makes a volume from elsewhere known here, with its contents: a PVC, or the files of a ConfigMap or Secret.
+    /// Attaches an external volume with its contents: a PVC, or the files of a ConfigMap or Secret.
     pub fn attach_volume(&mut self, handle: VolumeHandle, contents: Directory, options: VolumeOptions) {
         self.shared.volumes.insert(handle, Volume::new(contents, options, false));
     }
@@ -28,12 +28,11 @@ impl Machine {
         if volume.is_node_local && !volume.options.in_memory {
             let disk = &mut self.shared.disk;
             disk.used = disk.used.saturating_sub(volume.used);
-            disk.inodes_used = disk.inodes_used.saturating_sub(volume.directory.count());
+            disk.inodes_used = disk.inodes_used.saturating_sub(volume.directory.inode_count());
         }
         Some(volume.directory)
     }
 
-    /// A volume known here.
     #[must_use]
     pub fn volume(&self, handle: &VolumeHandle) -> Option<&Volume> {
         self.shared.volumes.get(handle)
@@ -47,7 +46,6 @@ impl Machine {
         }
     }
 
-    /// The machine's own files.
     #[must_use]
     pub fn host_files(&self) -> &Directory {
         &self.shared.host
@@ -62,7 +60,7 @@ impl Machine {
     pub fn fill_disk(&mut self, free: u64) {
         let filler = self.shared.disk.capacity.saturating_sub(free).saturating_sub(self.shared.disk.used);
         self.shared.disk.used += filler;
-        self.filler += filler;
+        self.filler_bytes += filler;
     }
 
     /// Makes as many empty files as the disk can still hold, as a cache that never cleans up would; used by faults.
@@ -70,14 +68,14 @@ impl Machine {
         let disk = &mut self.shared.disk;
         let filler = disk.inodes().saturating_sub(disk.inodes_used);
         disk.inodes_used += filler;
-        self.inode_filler += filler;
+        self.filler_inodes += filler;
     }
 
     /// Removes what [`fill_disk`](Self::fill_disk) and [`fill_inodes`](Self::fill_inodes) filled the disk with.
     pub fn free_disk(&mut self) {
         let disk = &mut self.shared.disk;
-        disk.used = disk.used.saturating_sub(std::mem::take(&mut self.filler));
-        disk.inodes_used = disk.inodes_used.saturating_sub(std::mem::take(&mut self.inode_filler));
+        disk.used = disk.used.saturating_sub(std::mem::take(&mut self.filler_bytes));
+        disk.inodes_used = disk.inodes_used.saturating_sub(std::mem::take(&mut self.filler_inodes));
     }
 
     /// The bytes of a file as a container sees it.
@@ -86,41 +84,35 @@ impl Machine {
     /// As `open` does; [`Errno::NotFound`] too when there is no such container.
     pub fn read_file(&mut self, now: SimTime, id: ContainerId, file: &str) -> Result<Arc<Vec<u8>>, Errno> {
         let mut result = Err(Errno::NotFound);
-        self.look(now, id, |view| result = view.read(file));
+        self.with_view(now, id, |view| result = view.read(file));
         result
     }
 
     /// When a file, as a container sees it, was last written.
-    ///
-    /// # Errors
-    /// As `stat` does.
-    pub fn written_at(&mut self, now: SimTime, id: ContainerId, file: &str) -> Result<SimTime, Errno> {
+    pub fn modified_at(&mut self, now: SimTime, id: ContainerId, file: &str) -> Result<SimTime, Errno> {
         let mut result = Err(Errno::NotFound);
-        self.look(now, id, |view| {
+        self.with_view(now, id, |view| {
             result = view.find(file).and_then(|found| match found {
-                Found::File(file) => Ok(file.meta.modified),
-                Found::Directory(_) => Err(Errno::IsDirectory),
-                Found::Link(_) => Err(Errno::NotFound),
+                NodeRef::File(file) => Ok(file.meta.modified),
+                NodeRef::Directory(_) => Err(Errno::IsDirectory),
+                NodeRef::Link(_) => Err(Errno::NotFound),
             });
         });
         result
     }
 
     /// Writes a file as a container sees it (`kubectl cp`).
-    ///
-    /// # Errors
-    /// As `open` and `write` do.
     pub fn write_file(&mut self, now: SimTime, id: ContainerId, file: &str, bytes: &[u8]) -> Result<(), Errno> {
         let mut result = Err(Errno::NotFound);
-        self.look(now, id, |view| {
+        self.with_view(now, id, |view| {
             result = view.truncate(file).and_then(|()| view.write(file, None, bytes)).map(|_| ());
         });
         result
     }
 
-    pub(super) fn look(&mut self, now: SimTime, id: ContainerId, act: impl FnOnce(&mut View<'_>)) {
+    pub(super) fn with_view(&mut self, now: SimTime, id: ContainerId, act: impl FnOnce(&mut View<'_>)) {
         let Some(sandbox) = self.containers.get(&id).copied() else { return };
-        self.within(now, sandbox, |kernel| {
+        self.with_kernel(now, sandbox, |kernel| {
             if let Some(mut view) = kernel.view(id, 0) {
                 act(&mut view);
             }

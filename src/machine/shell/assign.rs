@@ -1,56 +1,51 @@
-//! Assignments: texts, elements, whole lists.
+//! Variable assignments: scalars, array elements and whole arrays.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::ast::{Assigned, Assignment};
-use super::expand::{Expander, Leaf, Pause, text_of};
-use super::state::{Place, State};
+use super::ast::{AssignedValue, Assignment};
+use super::expand::{Expander, MemoValue, Pause, text_of};
+use super::state::{State, Subscript};
 
-/// An assignment after expansion.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Change {
-    /// The variable.
+pub struct ExpandedAssignment {
     pub name: String,
-    /// Which element of it.
-    pub place: Option<Place>,
-    /// What it is given.
+    pub subscript: Option<Subscript>,
     pub value: Value,
-    /// Whether a list keeps what it has.
+    /// `+=`
     pub is_append: bool,
 }
 
-/// What a variable is given.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A text.
     Text(String),
-    /// Elements, some with their place.
-    List(Vec<(Option<Place>, String)>),
+    /// Array elements with optional subscripts.
+    List(Vec<(Option<Subscript>, String)>),
 }
 
-impl Change {
+impl ExpandedAssignment {
     /// `name=text`
     #[must_use]
     pub fn text(name: &str, text: &str) -> Self {
-        Self { name: name.to_owned(), place: None, value: Value::Text(text.to_owned()), is_append: false }
+        Self { name: name.to_owned(), subscript: None, value: Value::Text(text.to_owned()), is_append: false }
     }
 }
 
 impl Expander<'_, '_> {
-    /// Expands assignments; makes them at once when no command follows, because later ones see earlier ones then.
-    ///
-    /// # Errors
-    /// A [`Pause`].
-    pub fn changes(&mut self, assignments: &[Assignment], applies: bool) -> Result<Vec<Change>, Pause> {
+    /// With `applies` (no command follows), each assignment takes effect at once, so that later ones see it.
+    pub fn expand_assignments(
+        &mut self,
+        assignments: &[Assignment],
+        applies: bool,
+    ) -> Result<Vec<ExpandedAssignment>, Pause> {
         let mut changes = Vec::new();
         for assignment in assignments {
-            let change = self.change(assignment)?;
+            let change = self.expand_assignment(assignment)?;
             if applies {
-                // Remembered as a value, so that a second attempt does not do it again.
-                self.leaf(|this| {
+                // Memoized, so that a resumed expansion does not assign twice.
+                self.memoized(|this| {
                     let done = this.state.apply(&change);
-                    if done { Ok(Leaf::Text(None)) } else { Err(this.read_only(&change.name)) }
+                    if done { Ok(MemoValue::Text(None)) } else { Err(this.read_only_error(&change.name)) }
                 })?;
             }
             changes.push(change);
@@ -58,31 +53,31 @@ impl Expander<'_, '_> {
         Ok(changes)
     }
 
-    fn change(&mut self, assignment: &Assignment) -> Result<Change, Pause> {
+    fn expand_assignment(&mut self, assignment: &Assignment) -> Result<ExpandedAssignment, Pause> {
         let name = assignment.name.to_string();
-        let place = assignment.subscript.as_ref().map(|place| self.place(&name, place)).transpose()?;
+        let subscript = assignment.subscript.as_ref().map(|subscript| self.subscript(&name, subscript)).transpose()?;
         let value = match &assignment.value {
-            Assigned::Text(word) => {
+            AssignedValue::Text(word) => {
                 let mut text = self.text(word)?;
                 if assignment.is_append {
-                    let before = self.leaf(|this| {
-                        let old = match &place {
+                    let before = self.memoized(|this| {
+                        let old = match &subscript {
                             None => this.state.value(&name),
-                            Some(place) => {
-                                this.state.elements(&name).into_iter().find(|(at, _)| at == place).map(|it| it.1)
+                            Some(subscript) => {
+                                this.state.elements(&name).into_iter().find(|(at, _)| at == subscript).map(|it| it.1)
                             }
                         };
-                        Ok(Leaf::Text(old.map(|old| old.to_string())))
+                        Ok(MemoValue::Text(old.map(|old| old.to_string())))
                     })?;
                     text = text_of(before).unwrap_or_default() + &text;
                 }
                 Value::Text(text)
             }
-            Assigned::List(words) => {
+            AssignedValue::List(words) => {
                 let mut list = Vec::new();
-                for (place, word) in words {
-                    match place {
-                        Some(place) => list.push((Some(self.place(&name, place)?), self.text(word)?)),
+                for (subscript, word) in words {
+                    match subscript {
+                        Some(subscript) => list.push((Some(self.subscript(&name, subscript)?), self.text(word)?)),
                         None => list
                             .extend(self.arguments(std::slice::from_ref(word))?.into_iter().map(|text| (None, text))),
                     }
@@ -90,40 +85,40 @@ impl Expander<'_, '_> {
                 Value::List(list)
             }
         };
-        Ok(Change { name, place, value, is_append: assignment.is_append })
+        Ok(ExpandedAssignment { name, subscript, value, is_append: assignment.is_append })
     }
 }
 
 impl State {
     /// Makes an assignment; `false` when the variable is read-only.
-    pub fn apply(&mut self, change: &Change) -> bool {
-        let Change { name, place, value, is_append } = change;
-        if let (Value::Text(text), None) = (value, place) {
+    pub fn apply(&mut self, change: &ExpandedAssignment) -> bool {
+        let ExpandedAssignment { name, subscript, value, is_append } = change;
+        if let (Value::Text(text), None) = (value, subscript) {
             return self.set(name, text);
         }
         let Some(variable) = self.writable(name) else { return false };
-        let old = variable.value.take().map(|value| (Place::Index(0), value));
-        let mut elements: BTreeMap<Place, Arc<str>> = match variable.elements.take() {
+        let old = variable.value.take().map(|value| (Subscript::Index(0), value));
+        let mut elements: BTreeMap<Subscript, Arc<str>> = match variable.elements.take() {
             Some(elements) => Arc::unwrap_or_clone(elements),
             None => old.into_iter().collect(),
         };
-        match (value, place) {
-            (Value::Text(text), Some(place)) => drop(elements.insert(place.clone(), text.as_str().into())),
+        match (value, subscript) {
+            (Value::Text(text), Some(subscript)) => drop(elements.insert(subscript.clone(), text.as_str().into())),
             (Value::Text(_), None) => {}
             (Value::List(list), _) => {
                 if !is_append {
                     elements.clear();
                 }
                 let mut next = match elements.last_key_value() {
-                    Some((Place::Index(last), _)) => last + 1,
+                    Some((Subscript::Index(last), _)) => last + 1,
                     _ => 0,
                 };
-                for (place, text) in list {
-                    let place = place.clone().unwrap_or(Place::Index(next));
-                    if let Place::Index(index) = place {
+                for (subscript, text) in list {
+                    let subscript = subscript.clone().unwrap_or(Subscript::Index(next));
+                    if let Subscript::Index(index) = subscript {
                         next = index.saturating_add(1);
                     }
-                    elements.insert(place, text.as_str().into());
+                    elements.insert(subscript, text.as_str().into());
                 }
             }
         }

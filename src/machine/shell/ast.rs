@@ -1,4 +1,4 @@
-//! Shell programs as trees.
+//! The shell's abstract syntax tree.
 
 use std::sync::{Arc, OnceLock};
 
@@ -8,18 +8,15 @@ pub type List = Arc<[Item]>;
 /// One command of a list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Item {
-    /// The command.
-    pub chain: Arc<Chain>,
+    pub chain: Arc<AndOrList>,
     /// Whether it ends in `&`.
     pub is_background: bool,
 }
 
 /// Pipelines joined by `&&` and `||`.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Chain {
-    /// The first pipeline.
+pub struct AndOrList {
     pub first: Pipeline,
-    /// The others.
     pub rest: Vec<(Connector, Pipeline)>,
 }
 
@@ -37,31 +34,24 @@ pub enum Connector {
 pub struct Pipeline {
     /// Whether `!` stands before it.
     pub is_negated: bool,
-    /// The commands.
     pub commands: Vec<Command>,
 }
 
-/// A command.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
     /// A name with arguments.
     Simple(Arc<Simple>),
-    /// A construct of the language, and what it redirects.
+    /// A compound command and its redirections.
     Compound(Arc<Compound>, Arc<[Redirect]>),
-    /// A definition.
     Function(Arc<Function>),
 }
 
-/// A function.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Function {
-    /// Its name.
     pub name: Arc<str>,
-    /// Its body.
     pub body: Arc<Compound>,
-    /// What its body redirects.
     pub redirects: Arc<[Redirect]>,
-    /// Where it was defined, as bash names it in complaints.
+    /// Where it was defined, for bash's error messages.
     pub source: Option<Arc<str>>,
 }
 
@@ -72,39 +62,33 @@ pub struct Simple {
     pub assignments: Vec<Assignment>,
     /// The command and its arguments.
     pub words: Vec<Word>,
-    /// Lists given to variables that the command declares: `local a=(x y)`.
+    /// Array assignments in a declaration: `local a=(x y)`.
     pub lists: Vec<Assignment>,
     /// Redirections, in order.
     pub redirects: Arc<[Redirect]>,
-    /// Where it stands in its script.
     pub line: usize,
-    /// As it was written.
+    /// The source text.
     pub text: Arc<str>,
 }
 
 /// `name=value`
 #[derive(Clone, Debug, PartialEq)]
 pub struct Assignment {
-    /// The variable.
     pub name: Arc<str>,
     /// Which element of it: `name[i]=value`.
     pub subscript: Option<Word>,
-    /// Its new value.
-    pub value: Assigned,
+    pub value: AssignedValue,
     /// Whether it is `+=`.
     pub is_append: bool,
 }
 
-/// What is assigned.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Assigned {
-    /// A text.
+pub enum AssignedValue {
     Text(Word),
-    /// `(a b [5]=c)`: elements, some with their place.
+    /// `(a b [5]=c)`: elements with optional subscripts.
     List(Vec<(Option<Word>, Word)>),
 }
 
-/// A construct of the language.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Compound {
     /// `{ …; }`
@@ -115,59 +99,38 @@ pub enum Compound {
     If(Vec<(List, List)>, Option<List>),
     /// `while`, or `until` when the flag says so.
     Loop {
-        /// Whether it is `until`.
         is_until: bool,
-        /// The condition.
         condition: List,
-        /// The body.
         body: List,
-        /// What `for ((…))` does between two rounds.
+        /// The step expression of `for ((…))`.
         step: Option<List>,
     },
     /// `for name in words`; without words, the positional parameters.
-    For {
-        /// The variable.
-        name: Arc<str>,
-        /// Where it stands in its script.
-        line: usize,
-        /// What it runs through.
-        words: Option<Vec<Word>>,
-        /// The body.
-        body: List,
-    },
+    For { name: Arc<str>, line: usize, words: Option<Vec<Word>>, body: List },
     /// `case`
-    Case {
-        /// What is compared.
-        word: Word,
-        /// The branches.
-        branches: Vec<Branch>,
-    },
+    Case { word: Word, branches: Vec<CaseBranch> },
     /// `(( … ))`
     Arithmetic(Word),
     /// `[[ … ]]`
     Test(Test),
 }
 
-/// A branch of `case`.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Branch {
+pub struct CaseBranch {
     /// Any of these must match.
     pub patterns: Vec<Word>,
-    /// What is run then.
     pub body: Option<List>,
-    /// What comes after the body.
-    pub next: Next,
+    pub next: CaseTerminator,
 }
 
-/// What comes after the body of a branch of `case`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Next {
-    /// `;;`: nothing.
+pub enum CaseTerminator {
+    /// `;;`
     End,
     /// `;&`: the next body, whatever its patterns say.
     FallThrough,
-    /// `;;&`: the other branches are looked at as well.
-    LookOn,
+    /// `;;&`: also tests the remaining branches.
+    ContinueMatching,
 }
 
 /// The expression of `[[ … ]]`.
@@ -185,16 +148,13 @@ pub enum Test {
     Binary(String, Word, Word),
 }
 
-/// A redirection.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Redirect {
-    /// Which descriptor; the usual one when `None`.
+    /// `None` for the operator's default.
     pub descriptor: Option<i32>,
-    /// What happens to it.
     pub action: RedirectAction,
 }
 
-/// What a redirection does.
 #[derive(Clone, Debug, PartialEq)]
 pub enum RedirectAction {
     /// `< file`
@@ -215,9 +175,9 @@ pub enum RedirectAction {
         target: Word,
     },
     /// `<<< text`
-    Text(Word),
-    /// `<<EOF`: a text that is read after the line that names it.
-    Document(Arc<OnceLock<Word>>),
+    HereString(Word),
+    /// `<<EOF`. The body is filled in once the rest of the line has been parsed.
+    HereDocument(Arc<OnceLock<Word>>),
     /// `&> file`: output and error, appending when the flag says so.
     Both(Word, bool),
 }
@@ -225,16 +185,14 @@ pub enum RedirectAction {
 /// A word before expansion.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Word {
-    /// Its parts.
     pub parts: Vec<Part>,
     /// Whether it is a `name=value` after `export`, `local` and their like, which is not split.
     pub is_assignment: bool,
 }
 
 impl Word {
-    /// A word of these parts.
     #[must_use]
-    pub fn of(parts: Vec<Part>) -> Self {
+    pub fn new(parts: Vec<Part>) -> Self {
         Self { parts, is_assignment: false }
     }
 }
@@ -247,34 +205,31 @@ pub enum Part {
     /// Text inside quotes.
     Quoted(String),
     /// `~`, or `~name`.
-    Home(String),
+    Tilde(String),
     /// `$x`, `${x:-y}`
     Parameter(Parameter, Quotes),
     /// `$(…)`
     Substitution(List, Quotes),
     /// `$((…))`
     Arithmetic(Word, Quotes),
-    /// `<(…)`, `>(…)`: a file that the commands write or read.
+    /// Process substitution: `<(…)`, `>(…)`.
     Process(List, bool),
-    /// Something that makes no sense to this shell; it says so when it gets there.
+    /// Invalid in this dialect; the error is reported on expansion.
     Bad(String),
 }
 
 /// Whether a part stands between double quotes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quotes {
-    /// It does: no splitting, no patterns.
+    /// No field splitting or globbing.
     Inside,
-    /// It does not.
     Outside,
 }
 
-/// A parameter with what is done to it.
+/// A parameter expansion.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Parameter {
-    /// Which.
     pub name: Name,
-    /// What is done to it.
     pub operation: Operation,
 }
 
@@ -307,14 +262,13 @@ pub enum Name {
     Shell,
 }
 
-/// What is done to a parameter.
+/// The operator of a parameter expansion.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Operation {
-    /// Nothing.
     Value,
     /// `${!x}`: the value of the variable that it names.
     Indirect,
-    /// `${!x[@]}`: the places of its elements.
+    /// `${!x[@]}`
     Keys,
     /// `${#x}`
     Length,
@@ -323,7 +277,7 @@ pub enum Operation {
     /// `${x:=word}`
     Assign(Colon, Word),
     /// `${x:?word}`
-    Complain(Colon, Option<Word>),
+    ErrorIfUnset(Colon, Option<Word>),
     /// `${x:+word}`
     Alternative(Colon, Word),
     /// `${x#word}`, `${x##word}`
@@ -334,9 +288,7 @@ pub enum Operation {
     Substring(Word, Option<Word>),
     /// `${x/pattern/replacement}`
     Replace {
-        /// What is looked for.
         pattern: Word,
-        /// What takes its place.
         replacement: Word,
         /// `//`: everywhere.
         is_everywhere: bool,
@@ -347,24 +299,22 @@ pub enum Operation {
     Upper(bool),
     /// `${x,,}`; only the first letter when the flag says so.
     Lower(bool),
-    /// `${x@Q}`: as a shell would have to read it.
+    /// `${x@Q}`: quoted for reuse as input.
     Quoted,
 }
 
 /// Whether an empty value counts as unset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Colon {
-    /// It does: `:-`
+    /// `:-`
     With,
-    /// It does not: `-`
+    /// `-`
     Without,
 }
 
-/// How much a pattern takes.
+/// Which match of a pattern is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
-    /// As little as possible.
     Shortest,
-    /// As much as possible.
     Longest,
 }

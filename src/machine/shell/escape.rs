@@ -1,14 +1,14 @@
-//! Backslashes: those of `echo`, `printf`, `$'…'` and backquotes.
+//! Backslash escapes (`echo`, `printf`, `$'…'`, backquotes) and shell quoting.
 
 /// `\n`, `\t`, `\\`, `\0nn`, `\xhh`… of `echo -e` and `printf`. Says also whether `\c` ended the output.
 #[must_use]
 pub fn unescape(text: &str, octal_needs_zero: bool) -> (String, bool) {
-    unescape_of(text, octal_needs_zero, true)
+    unescape_with(text, octal_needs_zero, true)
 }
 
-/// The same; dash knows neither `\x` nor `\e`.
+/// Like [`unescape`]; `is_extended` enables `\x` and `\e`, which dash lacks.
 #[must_use]
-pub fn unescape_of(text: &str, octal_needs_zero: bool, knows_all: bool) -> (String, bool) {
+pub fn unescape_with(text: &str, octal_needs_zero: bool, is_extended: bool) -> (String, bool) {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -24,13 +24,13 @@ pub fn unescape_of(text: &str, octal_needs_zero: bool, knows_all: bool) -> (Stri
             Some('b') => out.push('\x08'),
             Some('f') => out.push('\x0c'),
             Some('v') => out.push('\x0b'),
-            Some('e') if knows_all => out.push('\x1b'),
+            Some('e') if is_extended => out.push('\x1b'),
             Some('\\') => out.push('\\'),
             Some('c') => return (out, true),
-            Some('x') if knows_all && chars.peek().is_some_and(char::is_ascii_hexdigit) => {
-                out.push(number(&mut chars, 16, 2));
+            Some('x') if is_extended && chars.peek().is_some_and(char::is_ascii_hexdigit) => {
+                out.push(read_char_code(&mut chars, 16, 2));
             }
-            Some('0') if octal_needs_zero => out.push(number(&mut chars, 8, 3)),
+            Some('0') if octal_needs_zero => out.push(read_char_code(&mut chars, 8, 3)),
             Some(digit @ '0'..='7') if !octal_needs_zero => {
                 let mut value = digit.to_digit(8).unwrap_or(0);
                 for _ in 0..2 {
@@ -50,7 +50,7 @@ pub fn unescape_of(text: &str, octal_needs_zero: bool, knows_all: bool) -> (Stri
     (out, false)
 }
 
-fn number(chars: &mut std::iter::Peekable<std::str::Chars<'_>>, radix: u32, digits: usize) -> char {
+fn read_char_code(chars: &mut std::iter::Peekable<std::str::Chars<'_>>, radix: u32, digits: usize) -> char {
     let mut value = 0;
     for _ in 0..digits {
         let Some(next) = chars.peek().and_then(|c| c.to_digit(radix)) else { break };
@@ -68,7 +68,7 @@ pub fn ansi_c(text: &str) -> String {
 
 /// Inside backquotes a backslash protects only `$`, `` ` `` and itself, between double quotes `"` as well.
 #[must_use]
-pub fn backquoted(text: &str, is_quoted: bool) -> String {
+pub fn unescape_backquoted(text: &str, is_quoted: bool) -> String {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -84,13 +84,13 @@ pub fn backquoted(text: &str, is_quoted: bool) -> String {
     out
 }
 
-/// A text as bash would have to read it (`set -x`, `trap`, `declare -p`).
+/// Quotes like bash (`set -x`, `trap`, `declare -p`).
 #[must_use]
-pub fn quoted(text: &str) -> String {
+pub fn quote(text: &str) -> String {
     let is_special = |c: char| " \t\n'\"\\|&;()<>!{}*[?]^$`".contains(c);
     let is_special_first = |c: char| c == '~' || c == '#';
     if text.chars().any(|c| c.is_control() && c != '\n') {
-        let shown = |c: char| match c {
+        let escape = |c: char| match c {
             '\t' => "\\t".to_owned(),
             '\r' => "\\r".to_owned(),
             '\n' => "\\n".to_owned(),
@@ -100,7 +100,7 @@ pub fn quoted(text: &str) -> String {
             c if c.is_control() => format!("\\{:03o}", u32::from(c)),
             c => c.to_string(),
         };
-        return format!("$'{}'", text.chars().map(shown).collect::<String>());
+        return format!("$'{}'", text.chars().map(escape).collect::<String>());
     }
     if !text.is_empty() && !text.contains(is_special) && !text.starts_with(is_special_first) {
         return text.to_owned();
@@ -108,9 +108,9 @@ pub fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
-/// A text as dash and busybox write it in lists of variables: always between quotes.
+/// Quotes unconditionally, as dash and busybox do when listing variables.
 #[must_use]
-pub fn quoted_always(text: &str) -> String {
+pub fn quote_always(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text;
     loop {
@@ -128,11 +128,11 @@ pub fn quoted_always(text: &str) -> String {
     }
 }
 
-/// The same in busybox's `set -x`, where plain words stay plain.
+/// Quotes like busybox's `set -x`: only if needed.
 #[must_use]
-pub fn quoted_by_ash(text: &str) -> String {
+pub fn quote_for_ash(text: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "_-./:,+@^]".contains(c);
-    if text.chars().all(is_plain) { text.to_owned() } else { quoted_always(text) }
+    if text.chars().all(is_plain) { text.to_owned() } else { quote_always(text) }
 }
 
 #[cfg(test)]
@@ -143,6 +143,6 @@ mod tests {
     fn backslashes_are_read() {
         assert_eq!(unescape(r"a\tb\n\x41\0101", true), ("a\tb\nAA".into(), false));
         assert_eq!(unescape(r"\101x\cy", false), ("Ax".into(), true));
-        assert_eq!(quoted("b c"), "'b c'");
+        assert_eq!(quote("b c"), "'b c'");
     }
 }

@@ -1,7 +1,7 @@
-//! Expansion: from the words of a script to the arguments of a command.
+//! Word expansion: from the words of a script to the arguments of a command.
 //!
-//! A command substitution needs another process and time, so expansion can stop in the middle. It is then begun again from
-//! the start, with a memory of every value that was looked up so far: the same values, and no assignment made twice.
+//! A command substitution needs another process and takes time, so expansion can pause midway. It then restarts from the
+//! beginning with a [`Memo`] of the values looked up so far, so that it sees the same values and assigns nothing twice.
 
 use std::sync::Arc;
 
@@ -11,99 +11,86 @@ use super::frame::Frame;
 use super::glob::expand_path;
 use super::pattern;
 use super::split::{Field, Fields};
-use super::state::{Place, State};
+use super::state::{State, Subscript};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
-/// A value that was looked up, so that it is not looked up again.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Leaf {
+pub enum MemoValue {
     /// One value, or none.
     Text(Option<String>),
     /// The positional parameters, or the elements of a list.
-    Each(Vec<String>),
+    List(Vec<String>),
 }
 
-/// What expansion remembers between attempts.
-pub type Memory = Vec<Leaf>;
+/// The values that an expansion has looked up, in order; replayed when it restarts.
+pub type Memo = Vec<MemoValue>;
 
 /// Why expansion stopped.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Pause {
     /// The output of these commands is needed.
     Substitute(List),
-    /// A file is needed that these commands write, or read when the flag is not set.
-    Connect(List, bool),
-    /// It cannot be done; the shell says this and, unless it is interactive, ends with this status.
+    /// Process substitution: `<(…)` if the flag is set, else `>(…)`.
+    ProcessSubstitute(List, bool),
+    /// An error message, and the status with which a non-interactive shell exits.
     Fail(String, i32),
 }
 
-/// No text of podlab grows longer; a real shell says the same when its machine is full.
+/// Longer strings fail with the shell's out-of-memory error.
 const TEXT_MAX: usize = 2 << 20;
-/// What a value looked up costs beside its own length, in bytes.
-const LOOK_UP: usize = 16;
-/// Nor more arguments than that.
+/// The `effort` charged per lookup, in bytes, on top of the value's length.
+const LOOKUP_COST: usize = 16;
+/// More arguments fail with the shell's out-of-memory error.
 const ARGUMENTS_MAX: usize = 131_072;
 
-/// What a piece of a word is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// It stands between quotes: kept as it is.
+pub enum PieceKind {
+    /// Neither split nor globbed.
     Quoted,
-    /// It stands in the script: may be a pattern, is not split.
-    Written,
-    /// It was put in: may be a pattern, is split.
-    Found,
+    /// Unquoted script text: globbed but not split.
+    Literal,
+    /// The result of an unquoted expansion: split and globbed.
+    Expanded,
 }
 
 /// A piece of a word after expansion.
 #[derive(Clone, Debug)]
 pub struct Piece {
-    /// Its text.
     pub text: String,
-    /// What it is made of.
-    pub kind: Kind,
-    /// Whether another argument begins with it.
-    pub begins: bool,
+    pub kind: PieceKind,
+    pub starts_field: bool,
 }
 
 impl Piece {
-    /// A piece that belongs to what stands before it.
+    /// A piece that continues the current field.
     #[must_use]
-    pub fn new(text: impl Into<String>, kind: Kind) -> Self {
-        Self { text: text.into(), kind, begins: false }
+    pub fn new(text: impl Into<String>, kind: PieceKind) -> Self {
+        Self { text: text.into(), kind, starts_field: false }
     }
 
-    /// What an expansion has found.
     #[must_use]
-    pub fn found(text: impl Into<String>, quotes: Quotes) -> Self {
-        Self::new(text, if quotes == Quotes::Inside { Kind::Quoted } else { Kind::Found })
+    pub fn expanded(text: impl Into<String>, quotes: Quotes) -> Self {
+        Self::new(text, if quotes == Quotes::Inside { PieceKind::Quoted } else { PieceKind::Expanded })
     }
 }
 
-/// One expansion.
 pub struct Expander<'a, 'm> {
-    /// The shell's variables.
     pub state: &'a mut State,
     /// The frames below, for `$FUNCNAME`.
     pub frames: &'a [Frame],
-    /// Values looked up so far.
-    pub memory: &'a mut Memory,
+    pub memo: &'a mut Memo,
     /// The process that expands.
     pub host: HostPid,
-    /// Files and processes.
     pub kernel: &'a mut Kernel<'m>,
-    /// How many of the remembered values have been used.
-    pub used: usize,
-    /// Whether one text is wanted, not arguments.
+    /// How many entries of `memo` this attempt has consumed.
+    pub memo_cursor: usize,
+    /// Whether the result is a single string rather than fields.
     pub is_text: bool,
 }
 
 impl Expander<'_, '_> {
-    /// Arguments: split at blanks, patterns replaced by file names.
-    ///
-    /// # Errors
-    /// A [`Pause`].
+    /// Expands with field splitting and globbing.
     pub fn arguments(&mut self, words: &[Word]) -> Result<Vec<String>, Pause> {
         let mut arguments = Vec::new();
         for word in words {
@@ -112,7 +99,7 @@ impl Expander<'_, '_> {
                 continue;
             }
             if arguments.len() > ARGUMENTS_MAX {
-                return Err(self.too_much());
+                return Err(self.out_of_memory());
             }
             for field in self.fields(word)? {
                 match self.glob(&field) {
@@ -124,18 +111,12 @@ impl Expander<'_, '_> {
         Ok(arguments)
     }
 
-    /// One text: neither split nor matched against files.
-    ///
-    /// # Errors
-    /// A [`Pause`].
+    /// Expands without field splitting or globbing.
     pub fn text(&mut self, word: &Word) -> Result<String, Pause> {
         self.joined(word).map(|field| field.text)
     }
 
     /// A pattern for `case` and `${x#…}`.
-    ///
-    /// # Errors
-    /// A [`Pause`].
     pub fn pattern(&mut self, word: &Word) -> Result<String, Pause> {
         self.joined(word).map(|field| field.pattern)
     }
@@ -146,26 +127,25 @@ impl Expander<'_, '_> {
         let pieces = self.pieces(word);
         self.is_text = was_text;
         for piece in pieces? {
-            if piece.begins {
+            if piece.starts_field {
                 whole.add(" ", piece.kind);
             }
             whole.add(&piece.text, piece.kind);
             self.state.effort += piece.text.len();
             if whole.text.len() > TEXT_MAX {
-                return Err(self.too_much());
+                return Err(self.out_of_memory());
             }
         }
         Ok(whole)
     }
 
-    fn too_much(&self) -> Pause {
-        Pause::Fail(self.state.words("Out of space", "xrealloc: cannot allocate memory", "out of memory").to_owned(), 2)
+    fn out_of_memory(&self) -> Pause {
+        Pause::Fail(
+            self.state.by_dialect("Out of space", "xrealloc: cannot allocate memory", "out of memory").to_owned(),
+            2,
+        )
     }
 
-    /// What a word is made of after expansion.
-    ///
-    /// # Errors
-    /// A [`Pause`].
     pub fn pieces(&mut self, word: &Word) -> Result<Vec<Piece>, Pause> {
         let mut pieces = Vec::new();
         for part in &word.parts {
@@ -183,11 +163,11 @@ impl Expander<'_, '_> {
             let bytes = pieces.iter().map(|piece| piece.text.len()).sum::<usize>();
             self.state.effort += bytes;
             if fields.bytes + bytes > 2 * TEXT_MAX {
-                return Err(self.too_much());
+                return Err(self.out_of_memory());
             }
             if pieces.is_empty() {
                 // "$@" without parameters is no word at all, not an empty one.
-                fields.forget_empty();
+                fields.discard_empty();
             }
             pieces.into_iter().for_each(|piece| fields.add(piece));
         }
@@ -202,45 +182,47 @@ impl Expander<'_, '_> {
 
     fn part(&mut self, part: &Part) -> Result<Vec<Piece>, Pause> {
         Ok(match part {
-            Part::Text(text) => vec![Piece::new(text, Kind::Written)],
-            Part::Quoted(text) => vec![Piece::new(text, Kind::Quoted)],
-            Part::Home(name) => vec![Piece::new(self.home(name)?, Kind::Quoted)],
+            Part::Text(text) => vec![Piece::new(text, PieceKind::Literal)],
+            Part::Quoted(text) => vec![Piece::new(text, PieceKind::Quoted)],
+            Part::Tilde(name) => vec![Piece::new(self.expand_tilde(name)?, PieceKind::Quoted)],
             Part::Bad(text) => {
                 let text = self
                     .state
-                    .words("Bad substitution", &format!("{text}: bad substitution"), "syntax error: bad substitution")
+                    .by_dialect(
+                        "Bad substitution",
+                        &format!("{text}: bad substitution"),
+                        "syntax error: bad substitution",
+                    )
                     .to_owned();
-                return Err(Pause::Fail(text, self.state.status_of_family(2, 1)));
+                return Err(Pause::Fail(text, self.state.status_by_dialect(2, 1)));
             }
             Part::Substitution(list, quotes) => {
-                let output = self.leaf(|_| Err(Pause::Substitute(Arc::clone(list))))?;
+                let output = self.memoized(|_| Err(Pause::Substitute(Arc::clone(list))))?;
                 let text = text_of(output).unwrap_or_default();
-                vec![Piece::found(text.trim_end_matches('\n'), *quotes)]
+                vec![Piece::expanded(text.trim_end_matches('\n'), *quotes)]
             }
             Part::Process(list, is_input) => {
-                let file = self.leaf(|_| Err(Pause::Connect(Arc::clone(list), *is_input)))?;
-                vec![Piece::new(text_of(file).unwrap_or_default(), Kind::Quoted)]
+                let file = self.memoized(|_| Err(Pause::ProcessSubstitute(Arc::clone(list), *is_input)))?;
+                vec![Piece::new(text_of(file).unwrap_or_default(), PieceKind::Quoted)]
             }
             Part::Arithmetic(word, quotes) => {
                 let text = self.text(word)?;
-                let value = self.leaf(|this| this.calculate(&text).map(|value| Leaf::Text(Some(value.to_string()))))?;
-                vec![Piece::found(text_of(value).unwrap_or_default(), *quotes)]
+                let value = self.memoized(|this| {
+                    this.eval_arithmetic(&text).map(|value| MemoValue::Text(Some(value.to_string())))
+                })?;
+                vec![Piece::expanded(text_of(value).unwrap_or_default(), *quotes)]
             }
             Part::Parameter(parameter, quotes) => self.parameter(parameter, *quotes)?,
         })
     }
 
-    /// The value of an arithmetic expression.
-    ///
-    /// # Errors
-    /// What is wrong with it.
-    pub fn calculate(&mut self, text: &str) -> Result<i64, Pause> {
+    pub fn eval_arithmetic(&mut self, text: &str) -> Result<i64, Pause> {
         let dialect = self.state.dialect;
         arithmetic::evaluate(text, dialect, self.state)
-            .map_err(|error| Pause::Fail(error, self.state.status_of_family(2, 1)))
+            .map_err(|error| Pause::Fail(error, self.state.status_by_dialect(2, 1)))
     }
 
-    fn home(&mut self, name: &str) -> Result<String, Pause> {
+    fn expand_tilde(&mut self, name: &str) -> Result<String, Pause> {
         if name.is_empty() {
             return Ok(self.variable("HOME")?.unwrap_or_else(|| "~".into()));
         }
@@ -252,45 +234,48 @@ impl Expander<'_, '_> {
         Ok(line.and_then(|fields| fields.get(5).map(|home| (*home).to_owned())).unwrap_or_else(|| format!("~{name}")))
     }
 
-    /// A value that is looked up once only.
-    pub(super) fn leaf(&mut self, look_up: impl FnOnce(&mut Self) -> Result<Leaf, Pause>) -> Result<Leaf, Pause> {
-        self.used += 1;
-        self.state.effort += LOOK_UP;
-        if let Some(known) = self.memory.get(self.used - 1) {
+    /// Replays the next memo entry, or runs `look_up` and records its result.
+    pub(super) fn memoized(
+        &mut self,
+        look_up: impl FnOnce(&mut Self) -> Result<MemoValue, Pause>,
+    ) -> Result<MemoValue, Pause> {
+        self.memo_cursor += 1;
+        self.state.effort += LOOKUP_COST;
+        if let Some(known) = self.memo.get(self.memo_cursor - 1) {
             return Ok(known.clone());
         }
-        let leaf = look_up(self)?;
-        self.memory.push(leaf.clone());
-        Ok(leaf)
+        let value = look_up(self)?;
+        self.memo.push(value.clone());
+        Ok(value)
     }
 
     fn variable(&mut self, name: &str) -> Result<Option<String>, Pause> {
-        let leaf = self.leaf(|this| {
+        let looked_up = self.memoized(|this| {
             let value = this.state.value(name).map(|value| value.to_string());
-            Ok(Leaf::Text(value.or_else(|| this.dynamic(name))))
+            Ok(MemoValue::Text(value.or_else(|| this.dynamic_variable(name))))
         })?;
-        Ok(text_of(leaf))
+        Ok(text_of(looked_up))
     }
 
     /// The positional parameters, or the elements of a list.
-    pub(super) fn each(&mut self, name: &Name) -> Result<Vec<String>, Pause> {
-        let leaf = self.leaf(|this| {
-            Ok(Leaf::Each(match name {
+    pub(super) fn list_values(&mut self, name: &Name) -> Result<Vec<String>, Pause> {
+        let looked_up = self.memoized(|this| {
+            Ok(MemoValue::List(match name {
                 Name::Elements(list, _) if this.state.variables.contains_key(list) => {
                     this.state.elements(list).into_iter().map(|(_, value)| value.to_string()).collect()
                 }
-                Name::Elements(list, _) => this.dynamic_list(list),
+                Name::Elements(list, _) => this.dynamic_array(list),
                 _ => this.state.positional.to_vec(),
             }))
         })?;
-        match leaf {
-            Leaf::Each(values) => Ok(values),
-            Leaf::Text(value) => Ok(value.into_iter().collect()),
+        match looked_up {
+            MemoValue::List(values) => Ok(values),
+            MemoValue::Text(value) => Ok(value.into_iter().collect()),
         }
     }
 
-    /// What parts the values of `$*`.
-    pub(super) fn joint(&self) -> String {
+    /// The separator of `$*`: the first character of `$IFS`.
+    pub(super) fn join_separator(&self) -> String {
         self.state.value("IFS").map_or(Some(' '), |value| value.chars().next()).map(String::from).unwrap_or_default()
     }
 
@@ -298,19 +283,19 @@ impl Expander<'_, '_> {
         let special = match name {
             Name::Variable(name) => return self.variable(name),
             Name::Each | Name::Elements(_, false) => {
-                return self.each(name).map(|values| (!values.is_empty()).then(|| values.join(" ")));
+                return self.list_values(name).map(|values| (!values.is_empty()).then(|| values.join(" ")));
             }
             Name::Joined | Name::Elements(_, true) => {
-                let joint = self.joint();
-                return self.each(name).map(|values| (!values.is_empty()).then(|| values.join(&joint)));
+                let join_separator = self.join_separator();
+                return self.list_values(name).map(|values| (!values.is_empty()).then(|| values.join(&join_separator)));
             }
-            Name::Element(name, place) => {
-                let place = self.place(name, place)?;
+            Name::Element(name, subscript) => {
+                let subscript = self.subscript(name, subscript)?;
                 let elements = self.state.elements(name);
-                let found = elements.into_iter().find(|(key, _)| *key == place).map(|(_, value)| value.to_string());
-                found.or_else(|| match place {
-                    Place::Index(index) => self.dynamic_list(name).into_iter().nth(usize::try_from(index).ok()?),
-                    Place::Name(_) => None,
+                let found = elements.into_iter().find(|(key, _)| *key == subscript).map(|(_, value)| value.to_string());
+                found.or_else(|| match subscript {
+                    Subscript::Index(index) => self.dynamic_array(name).into_iter().nth(usize::try_from(index).ok()?),
+                    Subscript::Name(_) => None,
                 })
             }
             Name::Positional(number) => self.state.positional.get(number - 1).cloned(),
@@ -321,22 +306,22 @@ impl Expander<'_, '_> {
             Name::LastBackground => self.state.last_background.map(|pid| pid.to_string()),
             Name::Shell => Some(self.state.name.to_string()),
         };
-        Ok(text_of(self.leaf(|_| Ok(Leaf::Text(special)))?))
+        Ok(text_of(self.memoized(|_| Ok(MemoValue::Text(special)))?))
     }
 
-    /// Where `name[place]` is.
-    pub(super) fn place(&mut self, name: &str, place: &Word) -> Result<Place, Pause> {
-        let text = self.text(place)?;
-        if self.state.variables.get(name).is_some_and(|variable| variable.is_map) {
-            return Ok(Place::Name(text.as_str().into()));
+    /// Evaluates the subscript of `name[subscript]`.
+    pub(super) fn subscript(&mut self, name: &str, subscript: &Word) -> Result<Subscript, Pause> {
+        let text = self.text(subscript)?;
+        if self.state.variables.get(name).is_some_and(|variable| variable.is_associative) {
+            return Ok(Subscript::Name(text.as_str().into()));
         }
-        let index = self.calculate(&text)?;
+        let index = self.eval_arithmetic(&text)?;
         if index >= 0 {
-            return Ok(Place::Index(index));
+            return Ok(Subscript::Index(index));
         }
-        // From the end.
-        let last = self.state.elements(name).into_iter().next_back().map(|(place, _)| place);
-        Ok(Place::Index(if let Some(Place::Index(last)) = last { last + 1 + index } else { index }))
+        // Negative indexes count from the end.
+        let last = self.state.elements(name).into_iter().next_back().map(|(subscript, _)| subscript);
+        Ok(Subscript::Index(if let Some(Subscript::Index(last)) = last { last + 1 + index } else { index }))
     }
 
     /// The files that a pattern stands for; `None` when it is no pattern or matches nothing.
@@ -352,9 +337,9 @@ impl Expander<'_, '_> {
     }
 }
 
-pub(super) fn text_of(leaf: Leaf) -> Option<String> {
-    match leaf {
-        Leaf::Text(text) => text,
-        Leaf::Each(values) => Some(values.join(" ")),
+pub(super) fn text_of(value: MemoValue) -> Option<String> {
+    match value {
+        MemoValue::Text(text) => text,
+        MemoValue::List(values) => Some(values.join(" ")),
     }
 }

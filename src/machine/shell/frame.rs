@@ -1,197 +1,131 @@
-//! Frames: the things a shell can be in the middle of.
+//! The frames of the shell's execution stack.
 
 use std::sync::Arc;
 
-use super::ast::{Chain, Compound, List, Redirect, Simple};
-use super::builtin::read::Request;
-use super::expand::Memory;
-use super::interactive::Reading;
+use super::ast::{AndOrList, Compound, List, Redirect, Simple};
+use super::builtin::read::ReadRequest;
+use super::expand::Memo;
+use super::interactive::InputBuffer;
 use super::positional::Positional;
 use super::state::Variable;
 use crate::kernel::descriptor::OpenId;
 use crate::kernel::process::HostPid;
 
 /// Descriptors as they were before a redirection.
-pub type Saved = Vec<(i32, Option<OpenId>)>;
+pub type SavedDescriptors = Vec<(i32, Option<OpenId>)>;
 
-/// Variables as they were.
+/// Variables as they were before being shadowed.
 pub type Shadowed = Vec<(String, Option<Variable>)>;
 
-/// One level of what a shell is doing.
 #[derive(Clone, Debug)]
 pub enum Frame {
     /// A list; `next` is the item to be run.
-    List {
-        /// The commands.
-        items: List,
-        /// Where it goes on.
-        next: usize,
-    },
+    List { items: List, next: usize },
     /// A chain; `next` is the pipeline to be run or skipped.
-    Chain {
-        /// The chain.
-        chain: Arc<Chain>,
-        /// Where it goes on.
-        next: usize,
-    },
-    /// `!` in front of what is above.
+    Chain { chain: Arc<AndOrList>, next: usize },
+    /// `!`: negates the status of the frames above.
     Not,
     /// Processes joined by pipes, with the statuses known so far.
     Pipeline {
         /// The processes, each with its status once it has ended.
         members: Vec<(HostPid, Option<i32>)>,
-        /// Whether `!` stands before it.
         is_negated: bool,
-        /// What is run, as written.
+        /// The source text.
         command: Arc<str>,
     },
-    /// The condition of an `if` is above.
+    /// An `if` whose condition is running.
     If {
-        /// The construct.
         node: Arc<Compound>,
         /// Which condition.
         arm: usize,
     },
-    /// The condition or the body of a loop is above.
+    /// A `while` or `until` whose condition or body is running.
     Loop {
-        /// The construct.
         node: Arc<Compound>,
         /// Whether the condition runs, not the body.
         in_condition: bool,
-        /// The exit status to go on with.
+        /// The status of the last run of the body.
         status: i32,
     },
     /// A `for`, with the values once they are known.
-    For {
-        /// The construct.
-        node: Arc<Compound>,
-        /// What it runs through.
-        values: Option<Vec<String>>,
-        /// Where it goes on.
-        next: usize,
-        /// What expansion remembers.
-        memory: Memory,
-    },
+    For { node: Arc<Compound>, values: Option<Vec<String>>, next: usize, memo: Memo },
     /// A `case`, `((…))` or `[[…]]` that is being expanded.
-    Expanding {
-        /// The construct.
-        node: Arc<Compound>,
-        /// What expansion remembers.
-        memory: Memory,
-    },
+    Expanding { node: Arc<Compound>, memo: Memo },
     /// A simple command that is being expanded.
     Simple {
-        /// What is run, as written.
         command: Arc<Simple>,
-        /// What expansion remembers.
-        memory: Memory,
+        memo: Memo,
         /// The status of the last command substitution.
         substituted: Option<i32>,
     },
-    /// A construct whose redirections are being expanded.
-    Redirecting {
-        /// The construct.
-        node: Arc<Compound>,
-        /// What is redirected.
-        redirects: Arc<[Redirect]>,
-        /// What expansion remembers.
-        memory: Memory,
-    },
+    /// A compound command whose redirections are being expanded.
+    Redirecting { node: Arc<Compound>, redirects: Arc<[Redirect]>, memo: Memo },
     /// Descriptors to put back.
-    Restore(Saved),
+    Restore(SavedDescriptors),
     /// Variables to put back.
     Unshadow(Shadowed),
-    /// A function; its positional parameters replaced these.
+    /// A function call, with the caller's state to restore.
     Function {
-        /// Its name.
         name: Arc<str>,
         /// The positional parameters of the caller.
         positional: Positional,
         /// Variables that `local` has hidden.
         locals: Shadowed,
-        /// Where the caller stands.
+        /// The caller's source file.
         source: Option<Arc<str>>,
     },
-    /// A file read by `.`, and what was read before it.
+    /// A file run by `.`, with the caller's state to restore.
     Sourced {
-        /// The file before.
         source: Option<Arc<str>>,
-        /// The line there.
         line: usize,
-        /// The positional parameters before, if the file has its own.
+        /// Saved only if the file was given arguments.
         positional: Option<Positional>,
     },
     /// A command in the foreground.
     Child {
-        /// The process.
         process: HostPid,
-        /// What is run, as written.
+        /// The source text.
         command: Arc<str>,
     },
     /// `$(…)`: its output so far.
-    Substitution {
-        /// The process.
-        process: HostPid,
-        /// Where its output comes from.
-        pipe: OpenId,
-        /// Its output so far.
-        output: Vec<u8>,
-        /// Whether the output has come to its end.
-        is_read: bool,
-    },
-    /// The action of a trap is above; the status to go back to.
-    Trap {
-        /// The exit status to go on with.
-        status: i32,
-    },
-    /// `wait` for these numbers, or for all.
-    Wait {
-        /// Which processes.
-        pids: Option<Vec<u32>>,
-    },
+    Substitution { process: HostPid, pipe: OpenId, output: Vec<u8>, is_eof: bool },
+    /// A running trap action, with the `$?` to restore.
+    Trap { status: i32 },
+    /// `wait` for these PIDs, or for all jobs.
+    Wait { pids: Option<Vec<u32>> },
     /// `wait -n`: for whichever ends first.
     WaitAny,
     /// `read` into variables.
-    Read(Box<Request>),
-    /// Output that a full pipe did not take; then the status.
-    Write {
-        /// Where it goes.
-        open: OpenId,
-        /// The bytes.
-        bytes: Vec<u8>,
-        /// The exit status to go on with.
-        status: i32,
-    },
-    /// A script that is still to be read: its text, or its file.
-    Begin {
+    Read(Box<ReadRequest>),
+    /// A builtin's output that is blocked on a full pipe, and the status to set afterwards.
+    Write { open: OpenId, bytes: Vec<u8>, status: i32 },
+    /// The initial frame, which loads the script.
+    Start {
         /// The text, for `-c`.
         text: Option<String>,
-        /// The file.
         file: Option<String>,
     },
-    /// A text of which the next line is to be read.
-    Text(Text),
+    /// A script whose next line is to be parsed.
+    Parse(ScriptCursor),
     /// A script that is read from standard input.
-    Script(Reading),
+    Stdin(InputBuffer),
 }
 
-/// A script under way.
+/// A script and the parser's position in it.
 #[derive(Clone, Debug)]
-pub struct Text {
-    /// All of it.
+pub struct ScriptCursor {
     pub text: Arc<str>,
     /// Where the next line begins.
     pub at: usize,
     /// The number of that line.
     pub line: usize,
-    /// What reads it, as complaints name it.
-    pub reader: Reader,
+    pub origin: ScriptOrigin,
 }
 
-/// Who reads a text.
+/// Where a script comes from; determines how syntax errors are reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reader {
-    /// The shell itself: a mistake ends it.
+pub enum ScriptOrigin {
+    /// The main script, in which a syntax error is fatal.
     Main,
     /// `eval`
     Eval,
@@ -199,25 +133,23 @@ pub enum Reader {
     Source,
     /// The action of a trap for a signal.
     Trap,
-    /// That of a trap for the end.
     ExitTrap,
 }
 
 impl Frame {
-    /// What expansion in this frame remembers.
-    pub fn memory(&mut self) -> Option<&mut Memory> {
+    pub fn memo(&mut self) -> Option<&mut Memo> {
         match self {
-            Self::For { memory, .. }
-            | Self::Expanding { memory, .. }
-            | Self::Simple { memory, .. }
-            | Self::Redirecting { memory, .. } => Some(memory),
+            Self::For { memo, .. }
+            | Self::Expanding { memo, .. }
+            | Self::Simple { memo, .. }
+            | Self::Redirecting { memo, .. } => Some(memo),
             _ => None,
         }
     }
 
-    /// Whether a failure above this frame is only the answer to a question.
+    /// Whether this frame tests the status of the frames above, so that `set -e` does not apply.
     #[must_use]
-    pub fn is_test(&self) -> bool {
+    pub fn suppresses_errexit(&self) -> bool {
         match self {
             Self::If { .. } | Self::Not => true,
             Self::Loop { in_condition, .. } => *in_condition,

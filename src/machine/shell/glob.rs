@@ -1,4 +1,4 @@
-//! Patterns in arguments: the files that they stand for.
+//! Pathname expansion (globbing).
 
 use std::sync::Arc;
 
@@ -24,9 +24,9 @@ pub fn expand_path(view: &View<'_>, cwd: &str, pattern: &str) -> Vec<String> {
                 continue;
             }
             let names = view.list(&path::absolute(cwd, if base.is_empty() { "." } else { &base })).unwrap_or_default();
-            let fits =
+            let is_match =
                 |name: &&Arc<str>| (part.starts_with('.') || !name.starts_with('.')) && pattern::matches(part, name);
-            next.extend(names.iter().filter(fits).map(|name| join(name)));
+            next.extend(names.iter().filter(is_match).map(|name| join(name)));
         }
         found = next;
     }

@@ -1,11 +1,11 @@
-//! Shells: scripts are read by a real grammar and run step by step in virtual time.
+//! A POSIX shell interpreter that runs scripts step by step in virtual time.
 //!
-//! A shell is a value: what it is in the middle of is a stack of [`Frame`]s, so it can stop at any command, be copied,
-//! and go on. It never waits by itself; it tells the kernel what it waits for. The behaviour is that of dash 0.5.12, bash 5.2
-//! and busybox ash 1.35, as measured; where they differ, [`Dialect`] decides.
+//! A shell is a value: its execution state is a stack of [`Frame`]s, so it can be suspended at any command, cloned and resumed.
+//! It never blocks; it returns to the kernel what it waits for. The behaviour is that of dash 0.5.12, bash 5.2 and busybox ash
+//! 1.35, as measured; where they differ, [`Dialect`] decides.
 //!
 //! **Not modelled.** Job control, aliases in scripts, `coproc`, `select`, extended patterns such as `@(a|b)`.
-//! A script that uses one of them says so, or sees what it wrote.
+//! These are either reported or taken literally.
 //!
 //! Reading order: [`ast`], [`parse`], [`expand`], [`frame`], [`step`], [`simple`], [`builtin`], [`interactive`].
 
@@ -14,7 +14,6 @@ pub mod assign;
 pub mod ast;
 pub mod builtin;
 pub mod compound;
-pub mod cut;
 pub mod escape;
 pub mod expand;
 pub mod fork;
@@ -31,6 +30,7 @@ mod split;
 pub mod start;
 pub mod state;
 pub mod step;
+pub mod string_ops;
 pub mod trace;
 pub mod wait;
 
@@ -38,43 +38,42 @@ pub use frame::Frame;
 pub use state::State;
 
 use crate::image::Dialect;
-use crate::kernel::process::{Ending, HostPid};
+use crate::kernel::process::{ExitStatus, HostPid};
 use crate::signal::Signal;
 
 /// A running shell.
 #[derive(Clone, Debug)]
 pub struct Shell {
-    /// What it knows.
     pub state: State,
-    /// What it is in the middle of, the innermost last.
+    /// The execution stack, innermost last.
     pub frames: Vec<Frame>,
     /// Signals with a trap that has not run yet.
-    pub pending: Vec<Signal>,
+    pub pending_traps: Vec<Signal>,
     /// Children that have ended and that a frame waits for.
-    pub ended: Vec<(HostPid, Ending)>,
-    /// Whether a failure does not count because an outer shell tests the result.
+    pub exited_children: Vec<(HostPid, ExitStatus)>,
+    /// Whether `set -e` is suppressed because a parent shell tests the result.
     pub errexit_ignored: bool,
-    /// Whether its last command may take its place.
-    pub may_replace: bool,
-    /// The exit status once it is leaving.
-    pub leaving: Option<i32>,
-    /// Processor time used since it was booked last, in microseconds.
-    pub used: u64,
-    /// Commands that podlab does not know, already told about.
-    pub unknown: Vec<String>,
+    /// Whether the last command may be run by `exec`, without a fork.
+    pub may_exec: bool,
+    /// Set once the shell is exiting.
+    pub exit_status: Option<i32>,
+    /// CPU time not yet charged to the kernel.
+    pub cpu_micros: u64,
+    /// Unknown commands that were already reported as not modelled.
+    pub reported_unknown: Vec<String>,
     /// Descriptors that `<(…)` has opened for the command under way.
-    pub connections: Vec<i32>,
+    pub process_substitutions: Vec<i32>,
 }
 
-/// Whether a word means something where a command begins.
+/// Whether `word` is a reserved word in this dialect.
 #[must_use]
 pub fn is_keyword(word: &str, dialect: Dialect) -> bool {
-    let own: &[&str] = match dialect {
+    let extra: &[&str] = match dialect {
         Dialect::Dash => &[],
         Dialect::Bash => &["[[", "]]", "coproc", "function", "select", "time"],
         Dialect::Ash => &["function"],
     };
-    parse::KEYWORDS.contains(&word) || own.contains(&word)
+    parse::KEYWORDS.contains(&word) || extra.contains(&word)
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
-//! Patterns of the shell: `*`, `?`, `[a-z]`; a backslash takes the meaning away.
+//! Shell pattern matching: `*`, `?`, `[a-z]` and backslash escapes.
 
 use super::ast::Extent;
 
-/// So many steps one comparison takes at most; nothing that makes sense needs more.
+/// The most steps for one match; beyond it the match fails.
 const EFFORT_MAX: usize = 8_000_000;
 
 /// Whether `text` as a whole matches `pattern`.
@@ -10,28 +10,26 @@ const EFFORT_MAX: usize = 8_000_000;
 pub fn matches(pattern: &str, text: &str) -> bool {
     let pattern: Vec<char> = pattern.chars().collect();
     let text: Vec<char> = text.chars().collect();
-    whole(&pattern, &text)
+    match_whole(&pattern, &text)
 }
 
-/// An element of a pattern.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Element {
     /// `*`
     Star,
-    /// Everything else, as it was written.
+    /// Matches one character; holds the element's source text.
     One(Vec<char>),
 }
 
-/// A pattern that is looked for at the start of a text, in one walk over it.
+/// A pattern compiled for single-pass prefix matching.
 #[derive(Clone, Debug)]
 pub struct Pattern(Vec<Element>);
 
 impl Pattern {
-    /// Takes a pattern apart.
     #[must_use]
     pub fn new(pattern: &str) -> Self {
         let chars: Vec<char> = pattern.chars().collect();
-        // Behind the last `]` no `[` begins anything; a text full of them is not searched to its end for each.
+        // A `[` after the last `]` is literal. Knowing this avoids a scan to the end for each one.
         let last = chars.iter().rposition(|c| *c == ']').unwrap_or(0);
         let (mut elements, mut at) = (Vec::new(), 0);
         while let Some(c) = chars.get(at) {
@@ -42,7 +40,7 @@ impl Pattern {
             }
             let next = match c {
                 '\\' if at + 1 < chars.len() => at + 2,
-                '[' if at < last => class(&chars, at, '\0').map_or(at + 1, |(_, next)| next),
+                '[' if at < last => match_bracket(&chars, at, '\0').map_or(at + 1, |(_, next)| next),
                 _ => at + 1,
             };
             elements.push(Element::One(chars[at..next].to_vec()));
@@ -51,56 +49,57 @@ impl Pattern {
         Self(elements)
     }
 
-    /// The same for a text that is read from its end.
+    /// For matching suffixes against reversed text.
     #[must_use]
     pub fn reversed(mut self) -> Self {
         self.0.reverse();
         self
     }
 
-    /// How many characters at the start it takes, as few or as many as possible; `None` when it does not fit there. What was
-    /// looked at is added to `effort`.
-    pub fn prefix(&self, text: impl Iterator<Item = char>, extent: Extent, effort: &mut usize) -> Option<usize> {
-        // Where in the pattern one may stand after what has been read, in rising order.
-        let (mut places, mut next) = (Vec::new(), Vec::new());
-        self.reach(0, &mut places);
-        let is_whole = |places: &[usize]| places.last() == Some(&self.0.len());
-        let mut found = is_whole(&places).then_some(0);
+    /// The length in characters of the shortest or longest matching prefix. Adds the steps taken to `effort`.
+    pub fn match_prefix(&self, text: impl Iterator<Item = char>, extent: Extent, effort: &mut usize) -> Option<usize> {
+        // NFA states: the reachable positions in the pattern, ascending.
+        let (mut states, mut next) = (Vec::new(), Vec::new());
+        self.add_state(0, &mut states);
+        let is_accepting = |states: &[usize]| states.last() == Some(&self.0.len());
+        let mut found = is_accepting(&states).then_some(0);
         for (index, c) in text.enumerate() {
-            if (found.is_some() && extent == Extent::Shortest) || places.is_empty() {
+            if (found.is_some() && extent == Extent::Shortest) || states.is_empty() {
                 break;
             }
-            *effort += places.len();
+            *effort += states.len();
             next.clear();
-            for at in &places {
+            for at in &states {
                 match self.0.get(*at) {
-                    Some(Element::Star) => self.reach(*at, &mut next),
-                    Some(Element::One(pattern)) if one(pattern, 0, c).is_some() => self.reach(at + 1, &mut next),
+                    Some(Element::Star) => self.add_state(*at, &mut next),
+                    Some(Element::One(pattern)) if match_char(pattern, 0, c).is_some() => {
+                        self.add_state(at + 1, &mut next)
+                    }
                     _ => {}
                 }
             }
-            std::mem::swap(&mut places, &mut next);
-            if is_whole(&places) {
+            std::mem::swap(&mut states, &mut next);
+            if is_accepting(&states) {
                 found = Some(index + 1);
             }
         }
         found
     }
 
-    /// Adds a place, and those behind the stars that begin there: a star may take nothing.
-    fn reach(&self, place: usize, places: &mut Vec<usize>) {
-        if places.last().is_some_and(|last| *last >= place) {
+    /// Adds a state and those after any stars at it, since a star may match nothing.
+    fn add_state(&self, state: usize, states: &mut Vec<usize>) {
+        if states.last().is_some_and(|last| *last >= state) {
             return;
         }
-        let stars = self.0[place..].iter().take_while(|element| **element == Element::Star).count();
-        places.extend(place..=place + stars);
+        let stars = self.0[state..].iter().take_while(|element| **element == Element::Star).count();
+        states.extend(state..=state + stars);
     }
 }
 
-/// Whether a pattern means more than itself.
+/// Whether `pattern` has unescaped wildcards.
 #[must_use]
 pub fn is_pattern(pattern: &str) -> bool {
-    // A `[` without an end is itself: the command `[`.
+    // An unclosed `[` is literal, as in the command `[`.
     let last = pattern.rfind(']').unwrap_or(0);
     let mut chars = pattern.char_indices();
     while let Some((at, c)) = chars.next() {
@@ -114,9 +113,8 @@ pub fn is_pattern(pattern: &str) -> bool {
     false
 }
 
-/// A text with its special characters protected.
 #[must_use]
-pub fn protect(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     if !text.contains(['*', '?', '[', ']', '\\']) {
         return text.to_owned();
     }
@@ -130,8 +128,8 @@ pub fn protect(text: &str) -> String {
     out
 }
 
-/// Tries every position after a star; the last star is the only one worth going back to.
-fn whole(pattern: &[char], text: &[char]) -> bool {
+/// Backtracks to the last star only, which is sufficient.
+fn match_whole(pattern: &[char], text: &[char]) -> bool {
     let (mut p, mut t, mut effort) = (0, 0, 0);
     let mut star: Option<(usize, usize)> = None;
     while t < text.len() {
@@ -142,7 +140,7 @@ fn whole(pattern: &[char], text: &[char]) -> bool {
         if pattern.get(p) == Some(&'*') {
             star = Some((p + 1, t));
             p += 1;
-        } else if let Some(next) = one(pattern, p, text[t]) {
+        } else if let Some(next) = match_char(pattern, p, text[t]) {
             p = next;
             t += 1;
         } else if let Some((after, from)) = star {
@@ -156,12 +154,12 @@ fn whole(pattern: &[char], text: &[char]) -> bool {
     pattern[p..].iter().all(|c| *c == '*')
 }
 
-/// Where the pattern goes on when the element at `p` takes `c`.
-fn one(pattern: &[char], p: usize, c: char) -> Option<usize> {
+/// The next pattern index, if the element at `p` matches `c`.
+fn match_char(pattern: &[char], p: usize, c: char) -> Option<usize> {
     match pattern.get(p)? {
         '?' => Some(p + 1),
         '\\' => (pattern.get(p + 1) == Some(&c)).then_some(p + 2),
-        '[' => match class(pattern, p, c) {
+        '[' => match match_bracket(pattern, p, c) {
             Some((true, next)) => Some(next),
             Some((false, _)) => None,
             None => (c == '[').then_some(p + 1),
@@ -170,8 +168,8 @@ fn one(pattern: &[char], p: usize, c: char) -> Option<usize> {
     }
 }
 
-/// Whether the class at `p` holds `c`, and where it ends; `None` when it never ends.
-fn class(pattern: &[char], p: usize, c: char) -> Option<(bool, usize)> {
+/// Whether the bracket expression at `p` matches `c`, and where it ends; `None` if it is unclosed.
+fn match_bracket(pattern: &[char], p: usize, c: char) -> Option<(bool, usize)> {
     let mut at = p + 1;
     let is_negated = matches!(pattern.get(at), Some('!' | '^'));
     at += usize::from(is_negated);

@@ -1,20 +1,17 @@
-//! `$1`, `$2`…: shared, and cheap to shift.
+//! Positional parameters (`$1`, `$2`…), cheap to clone and to shift.
 
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// The positional parameters.
 #[derive(Clone, Debug, Default)]
 pub struct Positional {
-    words: Arc<[String]>,
-    /// So many have been shifted away.
-    gone: usize,
+    args: Arc<[String]>,
+    shifted: usize,
 }
 
 impl Positional {
-    /// `shift`: the first ones go.
     pub fn shift(&mut self, count: usize) {
-        self.gone = (self.gone + count).min(self.words.len());
+        self.shifted = (self.shifted + count).min(self.args.len());
     }
 }
 
@@ -22,18 +19,18 @@ impl Deref for Positional {
     type Target = [String];
 
     fn deref(&self) -> &[String] {
-        &self.words[self.gone..]
+        &self.args[self.shifted..]
     }
 }
 
 impl From<Vec<String>> for Positional {
-    fn from(words: Vec<String>) -> Self {
-        Self { words: words.into(), gone: 0 }
+    fn from(args: Vec<String>) -> Self {
+        Self { args: args.into(), shifted: 0 }
     }
 }
 
 impl From<&[String]> for Positional {
-    fn from(words: &[String]) -> Self {
-        Self { words: words.into(), gone: 0 }
+    fn from(args: &[String]) -> Self {
+        Self { args: args.into(), shifted: 0 }
     }
 }

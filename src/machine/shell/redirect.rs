@@ -3,22 +3,22 @@
 use super::Shell;
 use super::ast::{Redirect, RedirectAction, Word};
 use super::expand::{Expander, Pause};
-use super::frame::Saved;
-use super::parameter::written;
+use super::frame::SavedDescriptors;
+use super::parameter::source_text;
 use crate::fs::{Errno, path};
 use crate::image::Dialect;
 use crate::kernel::Kernel;
-use crate::kernel::descriptor::{Mode, OpenId, OpenKind};
+use crate::kernel::descriptor::{OpenId, OpenKind, OpenMode};
 use crate::kernel::process::HostPid;
 
 /// A redirection whose words have been expanded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// Open a file.
-    File(i32, String, Mode),
+    File(i32, String, OpenMode),
     /// Both output and error into a file.
-    Both(String, Mode),
-    /// A name that turned out to be none, or several.
+    Both(String, OpenMode),
+    /// A file name that expanded to no field or to several.
     Ambiguous(String),
     /// Make one descriptor the same as another.
     Duplicate(i32, String),
@@ -27,61 +27,62 @@ pub enum Target {
 }
 
 impl Expander<'_, '_> {
-    /// The targets of redirections.
-    ///
-    /// # Errors
-    /// A [`Pause`].
-    pub fn targets(&mut self, redirects: &[Redirect]) -> Result<Vec<Target>, Pause> {
+    pub fn expand_redirects(&mut self, redirects: &[Redirect]) -> Result<Vec<Target>, Pause> {
         let mut targets = Vec::new();
         for Redirect { descriptor, action } in redirects {
             let (input, output) = (descriptor.unwrap_or(0), descriptor.unwrap_or(1));
-            let new = if self.state.options.noclobber { Mode::New } else { Mode::Write };
+            let new = if self.state.options.noclobber { OpenMode::NoClobber } else { OpenMode::Write };
             targets.push(match action {
-                RedirectAction::Read(word) => self.file(input, word, Mode::Read)?,
+                RedirectAction::Read(word) => self.file(input, word, OpenMode::Read)?,
                 RedirectAction::Write(word) => self.file(output, word, new)?,
-                RedirectAction::Clobber(word) => self.file(output, word, Mode::Write)?,
-                RedirectAction::Append(word) => self.file(output, word, Mode::Append)?,
-                RedirectAction::ReadWrite(word) => self.file(input, word, Mode::ReadWrite)?,
+                RedirectAction::Clobber(word) => self.file(output, word, OpenMode::Write)?,
+                RedirectAction::Append(word) => self.file(output, word, OpenMode::Append)?,
+                RedirectAction::ReadWrite(word) => self.file(input, word, OpenMode::ReadWrite)?,
                 RedirectAction::Duplicate { is_input, target } => {
                     Target::Duplicate(if *is_input { input } else { output }, self.text(target)?)
                 }
-                RedirectAction::Text(word) => Target::Text(input, self.text(word)?),
-                RedirectAction::Document(document) => {
+                RedirectAction::HereString(word) => Target::Text(input, self.text(word)?),
+                RedirectAction::HereDocument(document) => {
                     let text = document.get().map(|word| self.text(word)).transpose()?;
                     Target::Text(input, text.unwrap_or_default())
                 }
                 RedirectAction::Both(word, appends) => {
-                    Target::Both(self.text(word)?, if *appends { Mode::Append } else { Mode::Write })
+                    Target::Both(self.text(word)?, if *appends { OpenMode::Append } else { OpenMode::Write })
                 }
             });
         }
         Ok(targets)
     }
 
-    /// A file to be opened; bash splits its name and wants to see one word.
-    fn file(&mut self, descriptor: i32, word: &Word, mode: Mode) -> Result<Target, Pause> {
+    /// bash splits the file name and requires exactly one field.
+    fn file(&mut self, descriptor: i32, word: &Word, mode: OpenMode) -> Result<Target, Pause> {
         if self.state.dialect != Dialect::Bash {
             return Ok(Target::File(descriptor, self.text(word)?, mode));
         }
         let mut names = self.arguments(std::slice::from_ref(word))?;
         Ok(match names.pop() {
             Some(name) if names.is_empty() => Target::File(descriptor, name, mode),
-            _ => Target::Ambiguous(written(word)),
+            _ => Target::Ambiguous(source_text(word)),
         })
     }
 }
 
 impl Shell {
-    /// Makes redirections in the shell's own process; what was there before comes back.
+    /// Applies redirections to the shell's process and returns the previous descriptors.
     ///
     /// # Errors
-    /// The complaint, when one cannot be made; those before it have been undone.
-    pub fn redirect(&mut self, targets: &[Target], host: HostPid, kernel: &mut Kernel<'_>) -> Result<Saved, String> {
-        let mut saved = Saved::new();
+    /// The message for the first that fails; earlier ones are undone.
+    pub fn redirect(
+        &mut self,
+        targets: &[Target],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<SavedDescriptors, String> {
+        let mut saved = SavedDescriptors::new();
         for target in targets {
-            if let Err(complaint) = self.redirect_one(target, &mut saved, host, kernel) {
-                Self::restore(saved, host, kernel);
-                return Err(complaint);
+            if let Err(error) = self.redirect_one(target, &mut saved, host, kernel) {
+                Self::restore_descriptors(saved, host, kernel);
+                return Err(error);
             }
         }
         Ok(saved)
@@ -90,28 +91,28 @@ impl Shell {
     fn redirect_one(
         &self,
         target: &Target,
-        saved: &mut Saved,
+        saved: &mut SavedDescriptors,
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<(), String> {
         match target {
             Target::File(descriptor, file, mode) => {
                 let open = self.open(file, *mode, host, kernel)?;
-                replace(*descriptor, Some(open), saved, host, kernel);
+                replace_descriptor(*descriptor, Some(open), saved, host, kernel);
             }
             Target::Both(file, mode) => {
                 let open = self.open(file, *mode, host, kernel)?;
                 kernel.retain(open);
-                replace(1, Some(open), saved, host, kernel);
-                replace(2, Some(open), saved, host, kernel);
+                replace_descriptor(1, Some(open), saved, host, kernel);
+                replace_descriptor(2, Some(open), saved, host, kernel);
             }
             Target::Ambiguous(written) => return Err(format!("{written}: ambiguous redirect")),
             Target::Text(descriptor, text) => {
                 let open = kernel.open_kind(OpenKind::Text(text.as_bytes().into(), 0));
-                replace(*descriptor, Some(open), saved, host, kernel);
+                replace_descriptor(*descriptor, Some(open), saved, host, kernel);
             }
             Target::Duplicate(descriptor, source) if source == "-" => {
-                replace(*descriptor, None, saved, host, kernel);
+                replace_descriptor(*descriptor, None, saved, host, kernel);
             }
             Target::Duplicate(descriptor, source) => {
                 let process = kernel.sandbox.processes.get(&host);
@@ -120,32 +121,32 @@ impl Shell {
                 let number = source.trim_end_matches('-').parse::<i32>().ok();
                 if number.is_none() {
                     let text = format!("{source}: ambiguous redirect");
-                    return Err(self.state.words("Bad fd number", &text, "redir error").to_owned());
+                    return Err(self.state.by_dialect("Bad fd number", &text, "redir error").to_owned());
                 }
                 let open = number.and_then(|number| process?.descriptors.get(&number).copied());
                 let open = open.ok_or_else(|| format!("{source}: {}", Errno::BadDescriptor))?;
                 kernel.retain(open);
-                replace(*descriptor, Some(open), saved, host, kernel);
+                replace_descriptor(*descriptor, Some(open), saved, host, kernel);
                 if let Some(number) = number.filter(|number| is_moved && number != descriptor) {
-                    replace(number, None, saved, host, kernel);
+                    replace_descriptor(number, None, saved, host, kernel);
                 }
             }
         }
         Ok(())
     }
 
-    fn open(&self, file: &str, mode: Mode, host: HostPid, kernel: &mut Kernel<'_>) -> Result<OpenId, String> {
+    fn open(&self, file: &str, mode: OpenMode, host: HostPid, kernel: &mut Kernel<'_>) -> Result<OpenId, String> {
         if file.is_empty() {
-            return Err(self.open_failure(file, mode, Errno::NotFound));
+            return Err(self.open_error_message(file, mode, Errno::NotFound));
         }
         let cwd = kernel.sandbox.processes.get(&host).map_or_else(|| "/".into(), |process| process.cwd.clone());
         let result = kernel.open_path(host, &path::absolute(&cwd, file), mode);
-        result.map_err(|error| self.open_failure(file, mode, error))
+        result.map_err(|error| self.open_error_message(file, mode, error))
     }
 
-    /// The words of each family for a file that cannot be opened (measured).
-    fn open_failure(&self, file: &str, mode: Mode, error: Errno) -> String {
-        let is_read = mode == Mode::Read;
+    /// Each dialect's message for a file that cannot be opened (measured).
+    fn open_error_message(&self, file: &str, mode: OpenMode, error: Errno) -> String {
+        let is_read = mode == OpenMode::Read;
         match (self.state.dialect, error) {
             (Dialect::Bash, Errno::Exists) => format!("{file}: cannot overwrite existing file"),
             (Dialect::Bash, error) => format!("{file}: {error}"),
@@ -162,12 +163,12 @@ impl Shell {
 
     /// The exit status of a command whose redirection failed (measured).
     #[must_use]
-    pub fn redirect_status(&self) -> i32 {
+    pub fn redirect_failure_status(&self) -> i32 {
         if self.state.dialect == Dialect::Dash { 2 } else { 1 }
     }
 
     /// Puts descriptors back, the last change first.
-    pub fn restore(saved: Saved, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub fn restore_descriptors(saved: SavedDescriptors, host: HostPid, kernel: &mut Kernel<'_>) {
         for (descriptor, before) in saved.into_iter().rev() {
             let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return };
             let now = match before {
@@ -180,15 +181,21 @@ impl Shell {
         }
     }
 
-    /// Lets redirections stay for good (`exec > file`).
-    pub fn keep(saved: Saved, kernel: &mut Kernel<'_>) {
+    /// For `exec > file`: releases the saved descriptors.
+    pub fn make_permanent(saved: SavedDescriptors, kernel: &mut Kernel<'_>) {
         for open in saved.into_iter().filter_map(|(_, before)| before) {
             kernel.release(open);
         }
     }
 }
 
-fn replace(descriptor: i32, open: Option<OpenId>, saved: &mut Saved, host: HostPid, kernel: &mut Kernel<'_>) {
+fn replace_descriptor(
+    descriptor: i32,
+    open: Option<OpenId>,
+    saved: &mut SavedDescriptors,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) {
     let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return };
     let before = match open {
         Some(open) => process.descriptors.insert(descriptor, open),

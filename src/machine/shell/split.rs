@@ -1,24 +1,21 @@
-//! Splitting at the characters of `IFS`, and arguments under way.
+//! Field splitting by `IFS`.
 
-use super::expand::{Kind, Piece};
+use super::expand::{Piece, PieceKind};
 use super::pattern;
 
-/// A word under way to becoming an argument.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Field {
-    /// Its text.
     pub(super) text: String,
-    /// The same with quoted special characters protected.
+    /// `text` with its quoted wildcards escaped.
     pub(super) pattern: String,
 }
 
 impl Field {
-    /// Adds a piece of text.
-    pub(super) fn add(&mut self, text: &str, kind: Kind) {
+    pub(super) fn add(&mut self, text: &str, kind: PieceKind) {
         self.text.push_str(text);
         match kind {
-            Kind::Quoted => self.pattern.push_str(&pattern::protect(text)),
-            Kind::Written | Kind::Found => self.pattern.push_str(text),
+            PieceKind::Quoted => self.pattern.push_str(&pattern::escape(text)),
+            PieceKind::Literal | PieceKind::Expanded => self.pattern.push_str(text),
         }
     }
 }
@@ -28,9 +25,9 @@ pub(super) struct Fields<'s> {
     separators: &'s str,
     done: Vec<Field>,
     current: Option<Field>,
-    /// Blanks have ended a field; a separator that is no blank may still belong to them.
+    /// Whitespace has just ended a field; a following non-whitespace separator is part of the same delimiter.
     is_after_blanks: bool,
-    /// What has been added so far.
+    /// Total bytes added.
     pub(super) bytes: usize,
 }
 
@@ -41,11 +38,11 @@ impl<'s> Fields<'s> {
 
     pub(super) fn add(&mut self, piece: Piece) {
         self.bytes += piece.text.len();
-        if piece.begins {
+        if piece.starts_field {
             self.done.extend(self.current.take());
             self.is_after_blanks = false;
         }
-        if piece.kind == Kind::Found {
+        if piece.kind == PieceKind::Expanded {
             return self.split(&piece.text);
         }
         self.is_after_blanks = false;
@@ -53,18 +50,18 @@ impl<'s> Fields<'s> {
     }
 
     /// Drops a field that has nothing in it yet.
-    pub(super) fn forget_empty(&mut self) {
+    pub(super) fn discard_empty(&mut self) {
         self.current.take_if(|field| field.text.is_empty());
     }
 
-    /// Blanks part in runs, every other separator by itself, together with the blanks around it.
+    /// A run of whitespace is one delimiter; so is any other separator with the whitespace around it.
     fn split(&mut self, text: &str) {
         let mut rest = text;
         while let Some(c) = rest.chars().next() {
             let run = rest.find(|c| self.separators.contains(c)).unwrap_or(rest.len());
             if run > 0 {
                 self.is_after_blanks = false;
-                self.current.get_or_insert_default().add(&rest[..run], Kind::Found);
+                self.current.get_or_insert_default().add(&rest[..run], PieceKind::Expanded);
                 rest = &rest[run..];
                 continue;
             }
@@ -86,10 +83,10 @@ impl<'s> Fields<'s> {
     }
 }
 
-/// The words of a line as `read` gives them out, at most `count`: the last takes the rest. Marked bytes part nothing.
-pub(super) fn words(line: &[(u8, bool)], separators: &str, count: usize) -> Vec<String> {
+/// Splits a line into at most `count` fields; the last takes the rest. Bytes flagged as escaped never separate.
+pub(super) fn split_for_read(line: &[(u8, bool)], separators: &str, count: usize) -> Vec<String> {
     let is_separator =
-        |at: usize| line.get(at).is_some_and(|(byte, marked)| !marked && separators.as_bytes().contains(byte));
+        |at: usize| line.get(at).is_some_and(|(byte, is_escaped)| !is_escaped && separators.as_bytes().contains(byte));
     let is_blank = |at: usize| is_separator(at) && line[at].0.is_ascii_whitespace();
     let text = |from: usize, to: usize| {
         let bytes: Vec<u8> = line[from..to.max(from)].iter().map(|(byte, _)| *byte).collect();

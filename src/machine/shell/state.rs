@@ -1,4 +1,4 @@
-//! What a shell knows: variables, functions, options, traps, jobs.
+//! Shell state: variables, functions, options, traps and jobs.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,31 +12,27 @@ use crate::kernel::process::HostPid;
 use crate::signal::Signal;
 use podlab_engine::SimTime;
 
-/// Where an element of a variable stands.
+/// An array subscript.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Place {
+pub enum Subscript {
     /// `a[3]`
     Index(i64),
     /// `a[name]`, after `declare -A a`.
     Name(Arc<str>),
 }
 
-/// A variable.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Variable {
     /// Its value; `None` when it was only declared.
     pub value: Option<Arc<str>>,
-    /// Its elements, when it is a list.
-    pub elements: Option<Arc<BTreeMap<Place, Arc<str>>>>,
-    /// Whether its places have names.
-    pub is_map: bool,
-    /// Whether commands inherit it.
+    /// Set for arrays.
+    pub elements: Option<Arc<BTreeMap<Subscript, Arc<str>>>>,
+    pub is_associative: bool,
     pub is_exported: bool,
-    /// Whether it can be changed.
     pub is_readonly: bool,
 }
 
-/// The switches of `set`.
+/// The options of `set`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     /// `-e`
@@ -63,7 +59,7 @@ pub struct Options {
     pub pipefail: bool,
 }
 
-/// Switches by letter and name, in the order in which dash and busybox list them.
+/// Options by letter and name, in the order in which dash and busybox list them.
 pub const OPTIONS: [(char, &str); 10] = [
     ('e', "errexit"),
     ('f', "noglob"),
@@ -78,7 +74,7 @@ pub const OPTIONS: [(char, &str); 10] = [
 ];
 
 impl Options {
-    /// `$-`: each family has its own order and its own marks.
+    /// `$-`. Order and extra letters depend on the dialect.
     #[must_use]
     pub fn flags(self, dialect: Dialect, is_command: bool) -> String {
         let order = if dialect == Dialect::Bash { "abefmnuvxC" } else { "ubaCvxnmfe" };
@@ -103,7 +99,7 @@ impl Options {
         flags
     }
 
-    /// A switch by its letter or its name.
+    /// Looks an option up by letter or name.
     pub fn option(&mut self, name: &str) -> Option<&mut bool> {
         Some(match name {
             "e" | "errexit" => &mut self.errexit,
@@ -121,10 +117,10 @@ impl Options {
         })
     }
 
-    /// Switches one; `false` when this family has none of that name.
-    pub fn switch(&mut self, name: &str, on: bool, dialect: Dialect) -> bool {
-        // Switches that change nothing in a script.
-        let is_idle = match dialect {
+    /// Returns `false` if the dialect has no such option.
+    pub fn set_option(&mut self, name: &str, on: bool, dialect: Dialect) -> bool {
+        // Options that are accepted but have no effect.
+        let is_no_op = match dialect {
             Dialect::Bash => matches!(
                 name,
                 "h" | "B"
@@ -157,28 +153,24 @@ impl Options {
                 *option = on;
                 true
             }
-            None => is_idle,
+            None => is_no_op,
         }
     }
 }
 
-/// What a trap waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Condition {
-    /// The end of the shell.
+pub enum TrapCondition {
     Exit,
     /// A command that fails.
     Err,
-    /// A signal.
     Signal(Signal),
 }
 
 /// A command in the background.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Job {
-    /// Its process.
     pub host: HostPid,
-    /// That process's number, as `$!` shows it.
+    /// As in `$!`.
     pub pid: u32,
     /// Its exit status, once it has ended and the shell knows.
     pub status: Option<i32>,
@@ -188,18 +180,16 @@ pub struct Job {
     pub command: Arc<str>,
     /// Its number, as `%1` names it.
     pub number: usize,
-    /// Whether somebody has waited for it.
-    pub is_known: bool,
+    /// Whether `wait` has returned its status.
+    pub is_waited: bool,
 }
 
-/// What a shell knows.
 #[derive(Clone, Debug)]
 pub struct State {
-    /// Which family it belongs to.
     pub dialect: Dialect,
     /// `$0`
     pub name: Arc<str>,
-    /// `$$`: the number of the first shell, in subshells too.
+    /// `$$`: the PID of the top-level shell, in subshells too.
     pub pid: u32,
     /// `$1`…
     pub positional: Positional,
@@ -207,19 +197,16 @@ pub struct State {
     pub status: i32,
     /// `$!`
     pub last_background: Option<u32>,
-    /// Switches.
     pub options: Options,
-    /// Variables. Whoever changes one that commands inherit goes through [`State::variable_mut`].
+    /// Change exported variables through [`State::variable_mut`], which invalidates `cached_env`.
     pub variables: Arc<BTreeMap<String, Variable>>,
-    /// What commands inherit, as long as nobody has changed it.
-    pub(super) inherited: Option<Environment>,
-    /// Functions.
+    /// The cached result of [`State::environment`].
+    pub(super) cached_env: Option<Environment>,
     pub functions: Arc<BTreeMap<Arc<str>, Arc<Function>>>,
     /// Actions by condition; an empty action ignores.
-    pub traps: BTreeMap<Condition, Arc<str>>,
-    /// Commands in the background.
+    pub traps: BTreeMap<TrapCondition, Arc<str>>,
     pub jobs: Vec<Job>,
-    /// A person is at the other end: prompts, and Ctrl-C comes back to them.
+    /// Whether it prints prompts and returns to them on Ctrl-C.
     pub is_interactive: bool,
     /// Line of the command under way, for messages.
     pub line: usize,
@@ -227,30 +214,27 @@ pub struct State {
     pub source: Option<Arc<str>>,
     /// Whether the script came with `-c`.
     pub is_command: bool,
-    /// How many subshells deep it is.
-    pub level: usize,
-    /// How many of them are substitutions; `set -x` of bash shows it.
-    pub substitutions: usize,
+    pub subshell_depth: usize,
+    /// Nesting of command substitutions, which bash's `set -x` shows.
+    pub substitution_depth: usize,
     /// The state of `$RANDOM`.
     pub random: u32,
     /// When it began, for `$SECONDS`.
-    pub since: SimTime,
+    pub started_at: SimTime,
     /// The exit statuses of the last pipeline.
     pub pipe_status: Arc<[i32]>,
-    /// Names given to commands.
     pub aliases: Arc<BTreeMap<String, String>>,
-    /// Where `getopts` stands within a word such as `-abc`.
-    pub option_letter: usize,
-    /// How many bytes have been put into variables since somebody counted.
-    pub written: usize,
-    /// How many bytes expansions have gone over since their time was booked.
+    /// The position of `getopts` within an argument such as `-abc`.
+    pub getopts_offset: usize,
+    /// Bytes assigned to variables since the last memory check.
+    pub bytes_written: usize,
+    /// Bytes processed by expansions and not yet charged as CPU time.
     pub effort: usize,
     /// What `ulimit` has set, by letter.
     pub limits: Arc<BTreeMap<char, String>>,
 }
 
 impl Variable {
-    /// The value as text.
     #[must_use]
     pub fn text(&self) -> Option<&Arc<str>> {
         self.value.as_ref()
@@ -273,20 +257,19 @@ impl State {
     pub fn value(&self, name: &str) -> Option<Arc<str>> {
         let variable = self.variables.get(name)?;
         match &variable.elements {
-            Some(elements) => elements.get(&Place::Index(0)).cloned(),
+            Some(elements) => elements.get(&Subscript::Index(0)).cloned(),
             None => variable.value.clone(),
         }
     }
 
-    /// Whether a variable can be changed.
     #[must_use]
     pub fn is_readonly(&self, name: &str) -> bool {
         self.variables.get(name).is_some_and(|variable| variable.is_readonly)
     }
 
-    /// A variable to be changed, whatever protects it; made when it is not there.
+    /// Creates the variable if it is missing. Ignores the read-only flag.
     pub fn variable_mut(&mut self, name: &str) -> &mut Variable {
-        self.inherited = None;
+        self.cached_env = None;
         self.entry(name)
     }
 
@@ -294,7 +277,7 @@ impl State {
         Arc::make_mut(&mut self.variables).entry(name.to_owned()).or_default()
     }
 
-    /// A variable to be changed, made when it is not there; `None` when it is read-only.
+    /// Like [`Self::variable_mut`], but `None` for a read-only variable.
     pub fn writable(&mut self, name: &str) -> Option<&mut Variable> {
         let exports = self.options.allexport;
         let variable = self.variable_mut(name);
@@ -304,15 +287,15 @@ impl State {
 
     /// Gives a variable a value; `false` when it is read-only.
     pub fn set(&mut self, name: &str, value: &str) -> bool {
-        self.written += value.len();
+        self.bytes_written += value.len();
         if name == "OPTIND" {
-            self.option_letter = 0;
+            self.getopts_offset = 0;
         }
         let is_inherited = self.options.allexport || self.variables.get(name).is_some_and(|it| it.is_exported);
         let variable = if is_inherited { self.writable(name) } else { Some(self.entry(name)) };
         let Some(variable) = variable.filter(|variable| !variable.is_readonly) else { return false };
         match &mut variable.elements {
-            Some(elements) => drop(Arc::make_mut(elements).insert(Place::Index(0), value.into())),
+            Some(elements) => drop(Arc::make_mut(elements).insert(Subscript::Index(0), value.into())),
             None => variable.value = Some(value.into()),
         }
         true
@@ -327,19 +310,21 @@ impl State {
         values.sum::<usize>() + self.positional.iter().map(|word| word.len() + 24).sum::<usize>()
     }
 
-    /// The elements of a variable, with their places; one for a variable that is no list.
+    /// An array's elements with their subscripts; a scalar counts as one element.
     #[must_use]
-    pub fn elements(&self, name: &str) -> Vec<(Place, Arc<str>)> {
+    pub fn elements(&self, name: &str) -> Vec<(Subscript, Arc<str>)> {
         let Some(variable) = self.variables.get(name) else { return Vec::new() };
         match &variable.elements {
-            Some(elements) => elements.iter().map(|(place, value)| (place.clone(), Arc::clone(value))).collect(),
-            None => variable.value.iter().map(|value| (Place::Index(0), Arc::clone(value))).collect(),
+            Some(elements) => {
+                elements.iter().map(|(subscript, value)| (subscript.clone(), Arc::clone(value))).collect()
+            }
+            None => variable.value.iter().map(|value| (Subscript::Index(0), Arc::clone(value))).collect(),
         }
     }
 
     /// Puts a variable back as it was.
     pub fn restore(&mut self, name: &str, variable: Option<Variable>) {
-        self.inherited = None;
+        self.cached_env = None;
         let variables = Arc::make_mut(&mut self.variables);
         match variable {
             Some(variable) => drop(variables.insert(name.to_owned(), variable)),
@@ -352,12 +337,12 @@ impl State {
     pub fn environment(&mut self) -> Environment {
         let exported = self.variables.iter().filter(|(_, variable)| variable.is_exported);
         let text = |(name, variable): (&String, &Variable)| Some((name.clone(), variable.value.as_ref()?.to_string()));
-        Arc::clone(self.inherited.get_or_insert_with(|| Arc::new(exported.filter_map(text).collect())))
+        Arc::clone(self.cached_env.get_or_insert_with(|| Arc::new(exported.filter_map(text).collect())))
     }
 
-    /// A complaint in this family's form: `sh: 1: …`, `bash: line 1: …`, `sh: …`.
+    /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.
     #[must_use]
-    pub fn complaint(&self, text: &str) -> String {
+    pub fn format_error(&self, text: &str) -> String {
         let (name, line) = (&self.name, self.line);
         match (self.dialect, &self.source) {
             (Dialect::Dash, Some(file)) => format!("{name}: {line}: {file}: {text}\n"),
@@ -370,22 +355,21 @@ impl State {
         }
     }
 
-    /// A complaint of a builtin: busybox names a line here, which is always 0 for `-c`.
+    /// For builtins busybox adds a line number, which is always 0 with `-c`.
     #[must_use]
-    pub fn complaint_of(&self, builtin: &str, text: &str) -> String {
+    pub fn format_builtin_error(&self, builtin: &str, text: &str) -> String {
         match (self.dialect, &self.source) {
             (Dialect::Dash, _) => format!("{}: {}: {builtin}: {text}\n", self.name, self.line),
             (Dialect::Ash, _) => {
                 let line = if self.is_command { 0 } else { self.line };
                 format!("{}: {builtin}: line {line}: {text}\n", self.name)
             }
-            (Dialect::Bash, _) => self.complaint(&format!("{builtin}: {text}")),
+            (Dialect::Bash, _) => self.format_error(&format!("{builtin}: {text}")),
         }
     }
 
-    /// The text of this family among those of all three: dash, bash, busybox.
     #[must_use]
-    pub fn words<'w>(&self, dash: &'w str, bash: &'w str, ash: &'w str) -> &'w str {
+    pub fn by_dialect<'w>(&self, dash: &'w str, bash: &'w str, ash: &'w str) -> &'w str {
         match self.dialect {
             Dialect::Dash => dash,
             Dialect::Bash => bash,

@@ -1,135 +1,133 @@
-//! The heart of a shell: take the innermost frame, do its next step.
+//! The interpreter's main loop, which steps the innermost frame; also traps, `set -e` and exit.
 
 use std::sync::Arc;
 
 use super::ast::Connector;
-use super::frame::{Frame, Reader, Text};
-use super::state::Condition;
+use super::frame::{Frame, ScriptCursor, ScriptOrigin};
+use super::state::TrapCondition;
 use super::{Shell, ast};
-use crate::cri::Fate;
+use crate::cri::SignalOutcome;
 use crate::fs::Errno;
 use crate::image::Dialect;
 use crate::kernel::Kernel;
-use crate::kernel::descriptor::Wrote;
-use crate::kernel::process::{Ending, HostPid, Waiting};
-use crate::kernel::processor::KIB_COST;
+use crate::kernel::cpu::KIB_COST;
+use crate::kernel::descriptor::WriteOutcome;
+use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
 use crate::signal::Signal;
 use podlab_engine::SimTime;
 
-/// So deep may `eval`, `.`, traps and functions stand in each other.
+/// Limits the nesting of `eval`, `.`, traps and functions.
 const FRAMES_MAX: usize = 4_000;
-/// After so many bytes put into variables somebody counts what is there.
-const AUDIT: usize = 1 << 20;
-/// No shell of podlab holds more; a real one goes on until its container or its machine is full, and is killed as well.
+/// Memory usage is recomputed after this many bytes were assigned to variables.
+const MEMORY_CHECK_BYTES: usize = 1 << 20;
+/// A shell that holds more is OOM-killed, as a real one eventually would be.
 pub const HEAP_MAX: usize = 32 << 20;
 
-/// What a step of a frame led to.
+/// The result of stepping a frame.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Flow {
-    /// Take the innermost frame again.
-    Go,
+    Continue,
     /// Wait; the frame has been put back.
-    Block(Waiting),
-    /// The same, but not longer than until an instant.
-    BlockUntil(Waiting, Option<SimTime>),
+    Block(WaitReason),
+    /// `Block` with an optional deadline.
+    BlockUntil(WaitReason, Option<SimTime>),
     /// The shell has become another program.
     Replaced,
-    /// The shell died of a signal it sent itself by writing to nobody.
-    Die(Ending),
+    /// The shell is killed: by `SIGPIPE`, or for its memory.
+    Die(ExitStatus),
 }
 
 impl Shell {
-    /// Goes on until it has to wait.
+    /// Runs until the shell blocks or exits.
     pub fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
-        self.collect(host, kernel);
+        self.reap_children(host, kernel);
         loop {
             let effort = std::mem::take(&mut self.state.effort) as u64 * KIB_COST / 1_024;
-            let used = std::mem::take(&mut self.used) + effort;
-            if let Some(until) = kernel.use_processor(host, used) {
-                return Step::Wait(Waiting::Time, Some(until));
+            let used = std::mem::take(&mut self.cpu_micros) + effort;
+            if let Some(until) = kernel.charge_cpu(host, used) {
+                return Step::Wait(WaitReason::Time, Some(until));
             }
-            if let Some(ending) = self.read_inbox(host, kernel) {
-                return Step::End(ending);
+            if let Some(exit) = self.handle_self_signals(host, kernel) {
+                return Step::Exit(exit);
             }
-            if self.state.written > AUDIT && self.is_too_large(host, kernel) {
-                return Step::End(Ending::Memory);
+            if self.state.bytes_written > MEMORY_CHECK_BYTES && self.exceeds_memory(host, kernel) {
+                return Step::Exit(ExitStatus::OomKilled);
             }
-            self.begin_trap(host, kernel);
+            self.start_pending_trap(host, kernel);
             if self.frames.len() > FRAMES_MAX {
-                // The stack of a real one is full: it dies of that.
-                return Step::End(Ending::Signal(Signal::Segv));
+                // A real shell would overflow its stack.
+                return Step::Exit(ExitStatus::Signal(Signal::Segv));
             }
             let Some(frame) = self.frames.pop() else {
-                match self.leave() {
-                    Some(code) => return Step::End(Ending::Code(code)),
+                match self.finish() {
+                    Some(code) => return Step::Exit(ExitStatus::Code(code)),
                     None => continue,
                 }
             };
-            match self.advance(frame, host, kernel) {
-                Flow::Go => {}
-                Flow::Block(_) | Flow::BlockUntil(..) if self.interrupts() => {}
+            match self.step_frame(frame, host, kernel) {
+                Flow::Continue => {}
+                Flow::Block(_) | Flow::BlockUntil(..) if self.is_interrupted() => {}
                 Flow::Block(waiting) => return Step::Wait(waiting, None),
                 Flow::BlockUntil(waiting, until) => return Step::Wait(waiting, until),
-                Flow::Replaced => return Step::Again,
-                Flow::Die(ending) => return Step::End(ending),
+                Flow::Replaced => return Step::Exec,
+                Flow::Die(exit) => return Step::Exit(exit),
             }
         }
     }
 
-    /// Books what the variables take; says whether that is more than there is.
-    fn is_too_large(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
-        self.state.written = 0;
+    /// Charges the variables' memory; returns whether the shell was OOM-killed.
+    fn exceeds_memory(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
+        self.state.bytes_written = 0;
         let bytes = self.state.bytes();
-        kernel.use_memory(host, bytes as u64) || (bytes > HEAP_MAX && kernel.run_out_of_memory(host))
+        kernel.set_memory_usage(host, bytes as u64) || (bytes > HEAP_MAX && kernel.oom_kill(host))
     }
 
-    /// Signals that the shell sent itself.
-    fn read_inbox(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Ending> {
-        for (signal, sender, cause) in kernel.take_inbox(host) {
+    fn handle_self_signals(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<ExitStatus> {
+        for (signal, sender, cause) in kernel.take_self_signals(host) {
             let handled = self.handles(signal);
-            match kernel.settle(host, signal, sender, handled, cause) {
-                Fate::Handled | Fate::WaitsForCommand { .. } => self.take_signal(signal),
-                Fate::Terminated => return Some(Ending::Signal(signal)),
-                Fate::IgnoredByPidOne | Fate::Ignored | Fate::NoEffect => {}
+            match kernel.resolve_signal(host, signal, sender, handled, cause) {
+                SignalOutcome::Handled | SignalOutcome::WaitsForCommand { .. } => self.queue_signal(signal),
+                SignalOutcome::Terminated => return Some(ExitStatus::Signal(signal)),
+                SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored | SignalOutcome::NoEffect => {}
             }
         }
         None
     }
 
-    /// Whether a signal that has come in the meantime ends the waiting.
-    fn interrupts(&self) -> bool {
-        !self.pending.is_empty() && self.frames.last().is_some_and(|frame| frame.foreground().is_none())
+    /// Whether a pending trap interrupts the current wait.
+    fn is_interrupted(&self) -> bool {
+        !self.pending_traps.is_empty() && self.frames.last().is_some_and(|frame| frame.foreground().is_none())
     }
 
-    /// Nothing is left to do: the `EXIT` trap, then the end.
-    fn leave(&mut self) -> Option<i32> {
-        if let Some(code) = self.leaving {
+    /// Called on an empty stack. Returns the exit code, or `None` if the `EXIT` trap must run first.
+    fn finish(&mut self) -> Option<i32> {
+        if let Some(code) = self.exit_status {
             return Some(code);
         }
-        self.leaving = Some(self.state.status);
-        if let Some(action) = self.state.traps.remove(&Condition::Exit).filter(|action| !action.is_empty()) {
-            self.push_trap(&action, Reader::ExitTrap);
+        self.exit_status = Some(self.state.status);
+        if let Some(action) = self.state.traps.remove(&TrapCondition::Exit).filter(|action| !action.is_empty()) {
+            self.push_trap(&action, ScriptOrigin::ExitTrap);
             return None;
         }
-        self.leaving
+        self.exit_status
     }
 
-    /// `exit`: everything under way is dropped.
+    /// `exit`: unwinds all frames.
     pub fn exit(&mut self, code: i32, host: HostPid, kernel: &mut Kernel<'_>) {
         while let Some(frame) = self.frames.pop() {
-            self.undo(frame, host, kernel);
+            self.unwind_frame(frame, host, kernel);
         }
         self.state.status = code & 0xff;
-        if self.leaving.is_some() {
-            self.leaving = Some(self.state.status);
+        if self.exit_status.is_some() {
+            self.exit_status = Some(self.state.status);
         }
     }
 
     /// Puts back what a frame has changed.
-    pub fn undo(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub fn unwind_frame(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) {
         match frame {
-            Frame::Restore(saved) => Self::restore(saved, host, kernel),
+            Frame::Restore(saved) => Self::restore_descriptors(saved, host, kernel),
             Frame::Unshadow(variables) => self.unshadow(variables),
             Frame::Function { positional, locals, source, .. } => {
                 self.state.positional = positional;
@@ -156,88 +154,88 @@ impl Shell {
 
     /// What the shell does with a signal; `None` when it has no trap for it.
     #[must_use]
-    pub fn handles(&self, signal: Signal) -> Option<Fate> {
-        let trap = self.state.traps.get(&Condition::Signal(signal)).filter(|action| !action.is_empty());
+    pub fn handles(&self, signal: Signal) -> Option<SignalOutcome> {
+        let trap = self.state.traps.get(&TrapCondition::Signal(signal)).filter(|action| !action.is_empty());
         if trap.is_none() && !self.survives(signal) {
             return None;
         }
         Some(match self.frames.last().and_then(Frame::foreground) {
-            Some(command) => Fate::WaitsForCommand { command },
-            None => Fate::Handled,
+            Some(command) => SignalOutcome::WaitsForCommand { command },
+            None => SignalOutcome::Handled,
         })
     }
 
-    /// Notes a signal that has a trap.
-    pub fn take_signal(&mut self, signal: Signal) {
-        if !self.pending.contains(&signal) {
-            self.pending.push(signal);
+    /// Queues a signal for its trap.
+    pub fn queue_signal(&mut self, signal: Signal) {
+        if !self.pending_traps.contains(&signal) {
+            self.pending_traps.push(signal);
         }
     }
 
-    /// Runs a trap whose time has come: not while a foreground command runs, but at once out of `wait`.
-    fn begin_trap(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
-        let Some(signal) = self.pending.first().copied() else { return };
+    /// Traps are deferred while a foreground command runs, but interrupt `wait`.
+    fn start_pending_trap(&mut self, host: HostPid, kernel: &mut Kernel<'_>) {
+        let Some(signal) = self.pending_traps.first().copied() else { return };
         if self.frames.last().is_some_and(|frame| frame.foreground().is_some()) {
             return;
         }
-        self.pending.remove(0);
+        self.pending_traps.remove(0);
         if let Some(Frame::Wait { .. } | Frame::WaitAny) = self.frames.last() {
             self.frames.pop();
             self.state.status = signal.exit_code();
         }
-        match self.state.traps.get(&Condition::Signal(signal)).cloned() {
-            Some(action) => self.push_trap(&action, Reader::Trap),
+        match self.state.traps.get(&TrapCondition::Signal(signal)).cloned() {
+            Some(action) => self.push_trap(&action, ScriptOrigin::Trap),
             None if signal == Signal::Int => self.back_to_prompt(host, kernel),
             None => {}
         }
     }
 
-    fn push_trap(&mut self, action: &str, reader: Reader) {
+    fn push_trap(&mut self, action: &str, origin: ScriptOrigin) {
         self.frames.push(Frame::Trap { status: self.state.status });
-        self.frames.push(Frame::Text(Text { text: action.into(), at: 0, line: 1, reader }));
+        self.frames.push(Frame::Parse(ScriptCursor { text: action.into(), at: 0, line: 1, origin }));
     }
 
     /// One step of one frame, which has been taken off the stack.
-    fn advance(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn step_frame(&mut self, frame: Frame, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         match frame {
-            Frame::List { items, next } => self.list(items, next, host, kernel),
-            Frame::Chain { chain, next } => return self.chain(chain, next, host, kernel),
+            Frame::List { items, next } => self.step_list(items, next, host, kernel),
+            Frame::Chain { chain, next } => return self.step_chain(chain, next, host, kernel),
             Frame::Not => self.state.status = i32::from(self.state.status == 0),
             Frame::Pipeline { members, is_negated, command } => {
-                return self.pipeline_ended(members, is_negated, command, host, kernel);
+                return self.step_pipeline(members, is_negated, command, host, kernel);
             }
-            Frame::If { node, arm } => self.if_decided(&node, arm),
-            Frame::Loop { node, in_condition, status } => self.loop_goes_on(node, in_condition, status),
-            Frame::For { node, values, next, memory } => {
-                return self.for_goes_on(node, values, next, memory, host, kernel);
+            Frame::If { node, arm } => self.step_if(&node, arm),
+            Frame::Loop { node, in_condition, status } => self.step_loop(node, in_condition, status),
+            Frame::For { node, values, next, memo } => {
+                return self.step_for(node, values, next, memo, host, kernel);
             }
-            Frame::Expanding { node, memory } => return self.expanding(node, memory, host, kernel),
-            Frame::Simple { command, memory, substituted } => {
-                return self.simple(command, memory, substituted, host, kernel);
+            Frame::Expanding { node, memo } => return self.step_expanding(node, memo, host, kernel),
+            Frame::Simple { command, memo, substituted } => {
+                return self.step_simple(command, memo, substituted, host, kernel);
             }
-            Frame::Redirecting { node, redirects, memory } => {
-                return self.redirecting(node, redirects, memory, host, kernel);
+            Frame::Redirecting { node, redirects, memo } => {
+                return self.step_redirecting(node, redirects, memo, host, kernel);
             }
-            Frame::Child { process, command } => return self.child_ended(process, command, host, kernel),
-            Frame::Substitution { process, pipe, output, is_read } => {
-                return self.substitution_goes_on(process, pipe, output, is_read, host, kernel);
+            Frame::Child { process, command } => return self.step_child(process, command, host, kernel),
+            Frame::Substitution { process, pipe, output, is_eof } => {
+                return self.step_substitution(process, pipe, output, is_eof, host, kernel);
             }
             Frame::Trap { status } => self.state.status = status,
-            Frame::Wait { pids } => return self.wait_goes_on(pids, host, kernel),
-            Frame::WaitAny => return self.wait_any(host, kernel),
-            Frame::Read(request) => return self.read_goes_on(request, host, kernel),
-            Frame::Write { open, bytes, status } => return self.write_goes_on(open, bytes, status, host, kernel),
-            Frame::Begin { text, file } => self.begin(text, file, host, kernel),
-            Frame::Text(text) => self.text_goes_on(text, host, kernel),
-            Frame::Script(reading) => return self.script_goes_on(reading, host, kernel),
+            Frame::Wait { pids } => return self.step_wait(pids, host, kernel),
+            Frame::WaitAny => return self.step_wait_any(host, kernel),
+            Frame::Read(request) => return self.step_read(request, host, kernel),
+            Frame::Write { open, bytes, status } => return self.step_write(open, bytes, status, host, kernel),
+            Frame::Start { text, file } => self.load_script(text, file, host, kernel),
+            Frame::Parse(text) => self.step_parse(text, host, kernel),
+            Frame::Stdin(reading) => return self.step_stdin(reading, host, kernel),
             other @ (Frame::Restore(_) | Frame::Unshadow(_) | Frame::Function { .. } | Frame::Sourced { .. }) => {
-                self.undo(other, host, kernel);
+                self.unwind_frame(other, host, kernel);
             }
         }
-        Flow::Go
+        Flow::Continue
     }
 
-    fn list(&mut self, items: ast::List, next: usize, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn step_list(&mut self, items: ast::List, next: usize, host: HostPid, kernel: &mut Kernel<'_>) {
         let Some(item) = items.get(next).cloned().filter(|_| !self.state.options.noexec) else { return };
         if next + 1 < items.len() {
             self.frames.push(Frame::List { items, next: next + 1 });
@@ -249,10 +247,10 @@ impl Shell {
         }
     }
 
-    fn chain(&mut self, chain: Arc<ast::Chain>, next: usize, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    fn step_chain(&mut self, chain: Arc<ast::AndOrList>, next: usize, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         if next > chain.rest.len() {
             self.check_errexit(&chain, host, kernel);
-            return Flow::Go;
+            return Flow::Continue;
         }
         let pipeline = match next.checked_sub(1).map(|index| &chain.rest[index]) {
             None => &chain.first,
@@ -262,11 +260,11 @@ impl Shell {
                     Connector::Or => self.state.status != 0,
                 };
                 if !runs {
-                    // What was skipped does not make the chain fail hard.
+                    // A skipped last pipeline does not trigger `set -e`.
                     if next < chain.rest.len() {
                         self.frames.push(Frame::Chain { chain, next: next + 1 });
                     }
-                    return Flow::Go;
+                    return Flow::Continue;
                 }
                 pipeline
             }
@@ -276,35 +274,35 @@ impl Shell {
         self.pipeline(&pipeline, host, kernel)
     }
 
-    /// A command that fails, and that nobody asks about: the trap for `ERR`, and `set -e` ends the shell.
-    fn check_errexit(&mut self, chain: &ast::Chain, host: HostPid, kernel: &mut Kernel<'_>) {
+    /// On an untested failure, runs the `ERR` trap and, with `set -e`, exits.
+    fn check_errexit(&mut self, chain: &ast::AndOrList, host: HostPid, kernel: &mut Kernel<'_>) {
         if self.state.status == 0 {
             return;
         }
         let last = chain.rest.last().map_or(&chain.first, |(_, pipeline)| pipeline);
-        let is_hard = match last.commands.as_slice() {
+        let triggers_errexit = match last.commands.as_slice() {
             [ast::Command::Compound(node, _)] => {
                 matches!(**node, ast::Compound::Subshell(_) | ast::Compound::Arithmetic(_) | ast::Compound::Test(_))
             }
             _ => true,
         };
-        let is_tested = self.errexit_ignored || self.frames.iter().any(Frame::is_test);
-        if !is_hard || last.is_negated || is_tested {
+        let is_tested = self.errexit_ignored || self.frames.iter().any(Frame::suppresses_errexit);
+        if !triggers_errexit || last.is_negated || is_tested {
             return;
         }
         let status = self.state.status;
         let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. } | Frame::Trap { .. }));
-        let action = self.state.traps.get(&Condition::Err).filter(|_| !in_function).cloned();
+        let action = self.state.traps.get(&TrapCondition::Err).filter(|_| !in_function).cloned();
         if self.state.options.errexit {
             self.exit(status, host, kernel);
         }
         if let Some(action) = action {
-            self.push_trap(&action, Reader::Trap);
+            self.push_trap(&action, ScriptOrigin::Trap);
         }
     }
 
-    /// Output that did not fit.
-    fn write_goes_on(
+    /// Writes pending output, blocking while the pipe is full.
+    fn step_write(
         &mut self,
         open: crate::kernel::descriptor::OpenId,
         mut bytes: Vec<u8>,
@@ -314,10 +312,10 @@ impl Shell {
     ) -> Flow {
         while !bytes.is_empty() {
             match kernel.write(open, &bytes) {
-                Ok(Wrote::Bytes(count)) => drop(bytes.drain(..count)),
-                Ok(Wrote::Wait(pipe)) => {
+                Ok(WriteOutcome::Bytes(count)) => drop(bytes.drain(..count)),
+                Ok(WriteOutcome::WouldBlock(pipe)) => {
                     self.frames.push(Frame::Write { open, bytes, status });
-                    return Flow::Block(Waiting::Pipe(pipe));
+                    return Flow::Block(WaitReason::Pipe(pipe));
                 }
                 Err(error) => {
                     kernel.release(open);
@@ -327,28 +325,28 @@ impl Shell {
         }
         kernel.release(open);
         self.state.status = status;
-        Flow::Go
+        Flow::Continue
     }
 
-    /// A builtin could not write: `SIGPIPE` when nobody reads, else a complaint.
+    /// Handles a builtin's write error: `SIGPIPE` for a broken pipe, else a message.
     fn write_failed(&mut self, error: Errno, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         let process = kernel.sandbox.processes.get(&host);
-        let is_protected = process.is_some_and(|process| process.pid == 1 || process.ignored.has(Signal::Pipe));
+        let is_protected = process.is_some_and(|process| process.pid == 1 || process.ignored.contains(Signal::Pipe));
         if error == Errno::BrokenPipe && !is_protected {
-            return Flow::Die(Ending::Signal(Signal::Pipe));
+            return Flow::Die(ExitStatus::Signal(Signal::Pipe));
         }
         let text = match self.state.dialect {
             Dialect::Bash => format!("echo: write error: {error}"),
             Dialect::Dash => "echo: I/O error".to_owned(),
             Dialect::Ash => format!("write error: {error}"),
         };
-        self.complain(&text, host, kernel);
+        self.report_error(&text, host, kernel);
         self.state.status = 1;
-        Flow::Go
+        Flow::Continue
     }
 
     /// Writes to one of the shell's descriptors; what does not fit is written later.
-    pub fn put(
+    pub fn write_output(
         &mut self,
         descriptor: i32,
         bytes: Vec<u8>,
@@ -358,23 +356,23 @@ impl Shell {
     ) -> Flow {
         self.state.status = status;
         if bytes.is_empty() {
-            return Flow::Go;
+            return Flow::Continue;
         }
         let process = kernel.sandbox.processes.get(&host);
         let open = process.and_then(|process| process.descriptors.get(&descriptor)).copied();
         let Some(open) = open else { return self.write_failed(Errno::BadDescriptor, host, kernel) };
         kernel.retain(open);
-        self.write_goes_on(open, bytes, status, host, kernel)
+        self.step_write(open, bytes, status, host, kernel)
     }
 
-    /// A complaint on standard error.
-    pub fn complain(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
-        let text = self.state.complaint(text);
-        Self::say_error(&text, host, kernel);
+    /// Prints an error with the dialect's prefix.
+    pub fn report_error(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+        let text = self.state.format_error(text);
+        Self::write_stderr(&text, host, kernel);
     }
 
-    /// A text on standard error; lost when it cannot be written.
-    pub fn say_error(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+    /// Write errors are ignored.
+    pub fn write_stderr(text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
         let process = kernel.sandbox.processes.get(&host);
         if let Some(open) = process.and_then(|process| process.descriptors.get(&2)).copied() {
             let _unwritten = kernel.write(open, text.as_bytes());

@@ -1,8 +1,8 @@
-//! Transcripts: a script in, a timeline of lines and the exit out. And the same scripts through the machine's own shells.
+//! Shell tests: timelines of output and exit status, and comparisons with the real shells on the test host.
 
 use std::process::Command;
 
-use crate::cri::{ContainerConfig, ContainerId, ExecConfig, Happening};
+use crate::cri::{ContainerConfig, ContainerId, ExecConfig, MachineEventKind};
 use crate::runtime::tests::Bench;
 use crate::signal::Signal;
 use podlab_engine::SimDuration;
@@ -59,15 +59,15 @@ fn wait_is_interrupted_at_once_and_the_child_can_be_told() {
 }
 
 #[test]
-fn pid_one_without_a_trap_does_not_hear_and_its_child_neither() {
+fn pid_one_without_a_trap_neither_handles_nor_forwards_sigterm() {
     let mut bench = Bench::new();
     let id = start(&mut bench, "echo up; sleep 300; echo never");
     bench.seconds(2);
     bench.signal(id, Signal::Term);
     bench.seconds(4);
-    let fate = &bench.machine.signal_fates(id)[0];
-    assert_eq!(fate.fate, crate::cri::Fate::IgnoredByPidOne);
-    assert_eq!(fate.not_forwarded_to, ["PID 2 (sleep 300)".into()]);
+    let record = &bench.machine.signal_records(id)[0];
+    assert_eq!(record.outcome, crate::cri::SignalOutcome::IgnoredByPidOne);
+    assert_eq!(record.not_forwarded_to, ["PID 2 (sleep 300)".into()]);
     bench.signal(id, Signal::Kill);
     insta::assert_snapshot!(bench.timeline(id), @r"
     +0.000s up
@@ -109,7 +109,7 @@ fn only_some_shells_replace_themselves_by_their_last_command() {
 }
 
 #[test]
-fn an_unknown_command_fails_as_in_a_shell_and_podlab_says_its_own() {
+fn an_unknown_command_exits_127_and_emits_not_modelled() {
     let mut bench = Bench::new();
     let id = start(&mut bench, "nginxx");
     bench.seconds(1);
@@ -117,7 +117,7 @@ fn an_unknown_command_fails_as_in_a_shell_and_podlab_says_its_own() {
     +0.000s sh: nginxx: not found
     +0.000s exit 127 Error
     ");
-    assert!(bench.told.iter().any(|event| matches!(event.what, Happening::NotModelled { .. })));
+    assert!(bench.events.iter().any(|event| matches!(event.what, MachineEventKind::NotModelled { .. })));
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn hooks_write_into_the_log_of_their_container() {
     let id = start(&mut bench, "trap 'echo TERM; exit 0' TERM; echo up; while :; do sleep 1; done");
     let script = "echo preStop begins > /proc/1/fd/1; sleep 2; echo preStop ends > /proc/1/fd/1; echo out; exit 5";
     let config = ExecConfig { argv: vec!["sh".into(), "-c".into(), script.into()], ..Default::default() };
-    bench.pass(SimDuration::from_millis(500));
+    bench.advance(SimDuration::from_millis(500));
     bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);
     bench.seconds(3);
     bench.signal(id, Signal::Term);
@@ -153,14 +153,14 @@ fn hooks_write_into_the_log_of_their_container() {
     +4.000s TERM
     +4.000s exit 0 Completed
     ");
-    let finished = bench.told.iter().find_map(|event| match &event.what {
-        Happening::ExecFinished { stdout, exit_code, .. } => Some((stdout.clone(), *exit_code)),
+    let finished = bench.events.iter().find_map(|event| match &event.what {
+        MachineEventKind::ExecFinished { stdout, exit_code, .. } => Some((stdout.clone(), *exit_code)),
         _ => None,
     });
     assert_eq!(finished, Some((b"out\n".to_vec(), 5)));
 }
 
-/// Scripts that never wait: builtins, forks, pipes, forks of forks, themselves again and again, bytes without end.
+/// Scripts that never block.
 const SPINNING: &[&str] = &[
     "while :; do :; done",
     "while :; do /bin/true; done",
@@ -185,16 +185,16 @@ fn a_script_that_never_waits_does_not_stop_the_clock() {
         let mut bench = Bench::new();
         let id = start(&mut bench, script);
         bench.seconds(60);
-        // Someone else's command in the same container has its turn.
+        // An exec in the same container still gets to run.
         let config = ExecConfig { argv: vec!["echo".into(), "hello".into()], ..Default::default() };
         bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);
         bench.seconds(5);
-        let said = bench.told.iter().any(|event| match &event.what {
-            Happening::ExecFinished { stdout, .. } => stdout == b"hello\n",
-            Happening::ContainerExited { .. } => true,
+        let has_run = bench.events.iter().any(|event| match &event.what {
+            MachineEventKind::ExecFinished { stdout, .. } => stdout == b"hello\n",
+            MachineEventKind::ContainerExited { .. } => true,
             _ => false,
         });
-        assert!(said, "{script}");
+        assert!(has_run, "{script}");
         bench.signal_if_running(id, Signal::Kill);
         bench.seconds(1);
         assert!(bench.timeline(id).contains("exit "), "{script}: {}", bench.timeline(id));
@@ -202,7 +202,7 @@ fn a_script_that_never_waits_does_not_stop_the_clock() {
 }
 
 #[test]
-fn a_busy_shell_keeps_a_processor_busy_and_hears_its_trap() {
+fn a_busy_shell_uses_a_full_core_and_runs_its_trap() {
     let mut bench = Bench::new();
     let id = start(&mut bench, "trap 'echo bye; exit 3' TERM; while :; do :; done");
     bench.seconds(600);
@@ -245,12 +245,12 @@ E"#,
 ];
 
 #[test]
-fn scripts_do_what_the_machines_own_shells_do() {
+fn scripts_match_the_real_shells() {
     let shells = [("dash", "debian", "sh"), ("bash", "debian", "bash"), ("busybox", "busybox", "sh")];
     for (program, image, name) in shells {
         let real = |script: &str| {
             let applet: &[&str] = if program == "busybox" { &["sh"] } else { &[] };
-            // Whoever started this may ignore signals, and a shell cannot trap what was ignored before it.
+            // The test runner may ignore signals, and a shell cannot trap signals that were ignored at startup.
             Command::new("env").arg("--default-signal").arg(program).args(applet).args(["-c", script]).output()
         };
         if !real("exit").is_ok_and(|run| run.status.success()) {
@@ -264,8 +264,8 @@ fn scripts_do_what_the_machines_own_shells_do() {
             let config = ExecConfig { argv: vec![name.into(), "-c".into(), (*script).into()], ..Default::default() };
             bench.machine.exec(bench.now, id, config, podlab_engine::CauseId::NONE);
             bench.seconds(20);
-            let ours = bench.told.iter().find_map(|event| match &event.what {
-                Happening::ExecFinished { stdout, exit_code, .. } => Some((stdout.clone(), *exit_code)),
+            let ours = bench.events.iter().find_map(|event| match &event.what {
+                MachineEventKind::ExecFinished { stdout, exit_code, .. } => Some((stdout.clone(), *exit_code)),
                 _ => None,
             });
             let (stdout, code) = ours.unwrap_or_else(|| panic!("{program}: never ended: {script}"));
@@ -282,11 +282,11 @@ fn a_copy_made_in_the_middle_goes_on_as_the_original_does() {
     let mut bench = Bench::new();
     let id = start(&mut bench, script);
     for _ in 0..9 {
-        bench.pass(SimDuration::from_millis(700));
-        let mut copy = Bench { machine: bench.machine.clone(), now: bench.now, told: Vec::new() };
-        let mut original = Bench { machine: bench.machine.clone(), now: bench.now, told: Vec::new() };
+        bench.advance(SimDuration::from_millis(700));
+        let mut copy = Bench { machine: bench.machine.clone(), now: bench.now, events: Vec::new() };
+        let mut original = Bench { machine: bench.machine.clone(), now: bench.now, events: Vec::new() };
         copy.seconds(20);
-        original.pass(SimDuration::from_millis(300));
+        original.advance(SimDuration::from_millis(300));
         original.seconds(20);
         assert_eq!(copy.timeline(id), original.timeline(id));
     }
@@ -307,12 +307,12 @@ proptest::proptest! {
     #![proptest_config(proptest::test_runner::Config {
         cases: 64,
         failure_persistence: None,
-        // The same scripts in every run: a script that takes for ever must be found by its author, not by whoever runs the tests.
+        // A fixed seed, so that a very slow script cannot turn up at random.
         rng_seed: proptest::test_runner::RngSeed::Fixed(36),
         ..Default::default()
     })]
 
-    /// Whatever is thrown at a shell: a status, a complaint or a long life, but never a panic.
+    /// Arbitrary scripts may fail or run forever, but must not panic.
     #[test]
     fn no_script_can_break_the_machine(words in proptest::collection::vec(proptest::sample::select(WORDS.to_vec()), 0..14)) {
         for image in ["busybox", "debian"] {

@@ -1,66 +1,73 @@
-//! `set -x`: what a shell shows before it does it, and how each family quotes.
+//! `set -x` tracing, with each dialect's quoting.
 
 use super::Shell;
-use super::assign::{Change, Value};
-use super::escape::{quoted, quoted_by_ash};
+use super::assign::{ExpandedAssignment, Value};
+use super::escape::{quote, quote_for_ash};
 use crate::image::Dialect;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
 impl Shell {
-    /// Shows a simple command.
-    pub fn trace(&mut self, argv: &[String], changes: &[Change], host: HostPid, kernel: &mut Kernel<'_>) {
+    /// Traces a simple command.
+    pub fn trace(
+        &mut self,
+        argv: &[String],
+        assignments: &[ExpandedAssignment],
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+    ) {
         if !self.state.options.xtrace {
             return;
         }
         let dialect = self.state.dialect;
-        let words = argv.iter().map(|word| self.traced_word(word));
-        let changes: Vec<String> = changes.iter().map(|change| self.traced_change(change)).collect();
+        let words = argv.iter().map(|word| self.format_trace_word(word));
+        let assignments: Vec<String> =
+            assignments.iter().map(|assignment| self.format_trace_assignment(assignment)).collect();
         if dialect == Dialect::Bash {
             // bash gives every assignment a line of its own.
             let words = words.collect::<Vec<_>>().join(" ");
-            changes.iter().for_each(|change| self.trace_text(change, host, kernel));
+            assignments.iter().for_each(|assignment| self.trace_text(assignment, host, kernel));
             if !argv.is_empty() {
                 self.trace_text(&words, host, kernel);
             }
             if matches!(argv[..].first().map(String::as_str), Some("export" | "readonly")) {
-                // They are shown again as what they are.
+                // bash traces their arguments again as assignments.
                 for (name, value) in argv[1..].iter().filter_map(|word| word.split_once('=')) {
-                    self.trace_text(&format!("{name}={}", quoted(value)), host, kernel);
+                    self.trace_text(&format!("{name}={}", quote(value)), host, kernel);
                 }
             }
             return;
         }
-        let all: Vec<String> = changes.into_iter().chain(words).collect();
+        let all: Vec<String> = assignments.into_iter().chain(words).collect();
         self.trace_text(&all.join(" "), host, kernel);
     }
 
-    /// Shows a construct, which only bash does.
-    pub fn trace_construct(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
+    /// Only bash traces compound commands.
+    pub fn trace_compound(&mut self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
         if self.state.options.xtrace && self.state.dialect == Dialect::Bash {
             self.trace_text(text, host, kernel);
         }
     }
 
-    fn traced_word(&self, word: &str) -> String {
+    fn format_trace_word(&self, word: &str) -> String {
         match self.state.dialect {
             Dialect::Dash => word.to_owned(),
-            Dialect::Bash => quoted(word),
-            Dialect::Ash => quoted_by_ash(word),
+            Dialect::Bash => quote(word),
+            Dialect::Ash => quote_for_ash(word),
         }
     }
 
-    fn traced_change(&self, change: &Change) -> String {
-        let sign = if change.is_append && matches!(change.value, Value::List(_)) { "+=" } else { "=" };
-        let value = match &change.value {
+    fn format_trace_assignment(&self, assignment: &ExpandedAssignment) -> String {
+        let sign = if assignment.is_append && matches!(assignment.value, Value::List(_)) { "+=" } else { "=" };
+        let value = match &assignment.value {
             Value::Text(text) if text.is_empty() => String::new(),
-            Value::Text(text) => self.traced_word(text),
+            Value::Text(text) => self.format_trace_word(text),
             Value::List(list) => {
-                let words: Vec<String> = list.iter().map(|(_, text)| self.traced_word(text)).collect();
+                let words: Vec<String> = list.iter().map(|(_, text)| self.format_trace_word(text)).collect();
                 format!("({})", words.join(" "))
             }
         };
-        format!("{}{sign}{value}", change.name)
+        format!("{}{sign}{value}", assignment.name)
     }
 
     fn trace_text(&self, text: &str, host: HostPid, kernel: &mut Kernel<'_>) {
@@ -72,8 +79,8 @@ impl Shell {
         if self.state.dialect == Dialect::Bash
             && let Some(first) = prompt.chars().next()
         {
-            prompt.insert_str(0, &first.to_string().repeat(self.state.substitutions));
+            prompt.insert_str(0, &first.to_string().repeat(self.state.substitution_depth));
         }
-        Self::say_error(&format!("{prompt}{text}\n"), host, kernel);
+        Self::write_stderr(&format!("{prompt}{text}\n"), host, kernel);
     }
 }

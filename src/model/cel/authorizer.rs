@@ -1,9 +1,9 @@
-//! `authorizer`: what the user of a request may do, asked from within an expression.
+//! The CEL `authorizer` variable: authorization checks from within an expression.
 //!
-//! Nothing here can ask the authorisers themselves. So an expression that comes to a question nobody has answered yet fails; whoever
-//! computes it answers ([`Rights::tell`]) and computes it again, until no question is left.
+//! This crate cannot call the authorizers. Evaluation therefore fails at the first undecided check; the caller decides it
+//! ([`CelAuthorizer::record_decision`]) and evaluates again, until no check is pending.
 //!
-//! Source: `apiserver/pkg/cel/library/authz.go`. Selectors change nothing: no authoriser here looks at them, as RBAC does not upstream.
+//! Source: `apiserver/pkg/cel/library/authz.go`. Field and label selectors are ignored, as RBAC ignores them upstream.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -15,8 +15,8 @@ use serde_json::{Value, json};
 
 use super::value;
 
-/// What may be called on `authorizer`, and on what that gives.
-const NAMES: [&str; 14] = [
+/// The methods of `authorizer` and of the values that they return.
+const METHOD_NAMES: [&str; 14] = [
     "serviceAccount",
     "group",
     "resource",
@@ -33,26 +33,26 @@ const NAMES: [&str; 14] = [
     "error",
 ];
 
-/// An answer to a call.
-type Answer =
+/// The implementation of a CEL function.
+type Handler =
     Box<dyn for<'c, 'v> Fn(&mut FunctionContext<'c, 'v>) -> Result<CowVal<'c, 'v>, ExecutionError> + Send + Sync>;
 
-/// What an expression wants to know, and what it has been told.
+/// The authorization decisions recorded so far, and the pending check.
 #[derive(Clone, Debug, Default)]
-pub struct Rights(Arc<Mutex<Told>>);
+pub struct CelAuthorizer(Arc<Mutex<Decisions>>);
 
 #[derive(Debug, Default)]
-struct Told {
-    known: BTreeMap<String, Value>,
-    open: Option<Question>,
+struct Decisions {
+    decided: BTreeMap<String, Value>,
+    pending: Option<AccessCheck>,
 }
 
-/// May this user do this? Empty texts where an expression says nothing.
+/// The attributes of an authorization check. Those that the expression does not set are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Question {
+pub struct AccessCheck {
     /// The ServiceAccount, as `namespace:name`; empty for the user of the request.
     pub account: String,
-    /// `get`, or a verb of one's own.
+    /// A standard verb such as `get`, or a custom one.
     pub verb: String,
     /// The API group.
     pub group: String,
@@ -60,18 +60,16 @@ pub struct Question {
     pub resource: String,
     /// `log`.
     pub subresource: String,
-    /// Where.
     pub namespace: String,
-    /// Which one.
     pub name: String,
-    /// `/healthz`, when it is not about a resource.
+    /// The path of a non-resource check, such as `/healthz`.
     pub path: String,
     key: String,
 }
 
-impl Question {
-    fn of(asked: &Value) -> Self {
-        let text = |field: &str| asked[field].as_str().unwrap_or_default().to_owned();
+impl AccessCheck {
+    fn from_attributes(attributes: &Value) -> Self {
+        let text = |field: &str| attributes[field].as_str().unwrap_or_default().to_owned();
         Self {
             account: text("serviceAccount"),
             verb: text("verb"),
@@ -81,58 +79,59 @@ impl Question {
             namespace: text("namespace"),
             name: text("name"),
             path: text("path"),
-            key: asked.to_string(),
+            key: attributes.to_string(),
         }
     }
 }
 
-impl Rights {
-    /// What has been asked without an answer since this was called last.
+impl CelAuthorizer {
+    /// Takes the undecided check on which evaluation failed, if any.
     #[must_use]
-    pub fn question(&self) -> Option<Question> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).open.take()
+    pub fn take_pending(&self) -> Option<AccessCheck> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).pending.take()
     }
 
-    /// Answers a question.
-    pub fn tell(&self, question: &Question, is_allowed: bool, reason: &str) {
-        let answer = json!({"allowed": is_allowed, "reason": reason});
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).known.insert(question.key.clone(), answer);
+    pub fn record_decision(&self, check: &AccessCheck, is_allowed: bool, reason: &str) {
+        let decision = json!({"allowed": is_allowed, "reason": reason});
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).decided.insert(check.key.clone(), decision);
     }
 
-    fn decide(&self, asked: &Value) -> Result<Value, String> {
-        let mut told = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let question = Question::of(asked);
-        if let Some(answer) = told.known.get(&question.key) {
-            return Ok(answer.clone());
+    fn decide(&self, attributes: &Value) -> Result<Value, String> {
+        let mut decisions = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let check = AccessCheck::from_attributes(attributes);
+        if let Some(decision) = decisions.decided.get(&check.key) {
+            return Ok(decision.clone());
         }
-        told.open = Some(question);
+        decisions.pending = Some(check);
         Err("not decided yet".to_owned())
     }
 
-    /// Declares `authorizer`; `resource` is what the request is about.
+    /// Declares `authorizer`; `resource` is the target of the request.
     pub(super) fn declare(&self, context: &mut Context<'_, '_>, resource: &Value) -> Result<(), String> {
-        for name in NAMES {
-            let rights = self.clone();
-            let answer: Answer = Box::new(move |call| {
-                let failed = |why: String| ExecutionError::function_error(name, why);
+        for name in METHOD_NAMES {
+            let checker = self.clone();
+            let handler: Handler = Box::new(move |call| {
+                let failed = |reason: String| ExecutionError::function_error(name, reason);
                 let this = call.this.as_ref().and_then(|this| value::to_json(&**this)).unwrap_or_default();
                 let text =
-                    |given: &CowVal<'_, '_>| given.downcast_ref::<CelString<'_>>().map(|text| text.inner().to_owned());
-                let given: Option<Vec<String>> = call.args.iter().map(text).collect();
-                let given = given.ok_or_else(|| failed("no such overload".to_owned()))?;
-                answer(name, this, &given, &rights).map(|told| CowVal::Owned(value::of_json(&told))).map_err(failed)
+                    |arg: &CowVal<'_, '_>| arg.downcast_ref::<CelString<'_>>().map(|text| text.inner().to_owned());
+                let args: Option<Vec<String>> = call.args.iter().map(text).collect();
+                let args = args.ok_or_else(|| failed("no such overload".to_owned()))?;
+                call_method(name, this, &args, &checker)
+                    .map(|result| CowVal::Owned(value::from_json(&result)))
+                    .map_err(failed)
             });
-            context.add_function(name, answer).map_err(|error| error.to_string())?;
+            context.add_function(name, handler).map_err(|error| error.to_string())?;
         }
         let authorizer = json!({"requestResource": resource});
-        context.add_variable_as_val("authorizer".to_owned(), value::of_json(&authorizer));
+        context.add_variable_as_val("authorizer".to_owned(), value::from_json(&authorizer));
         Ok(())
     }
 }
 
-fn answer(name: &str, mut this: Value, given: &[String], rights: &Rights) -> Result<Value, String> {
+fn call_method(name: &str, mut this: Value, args: &[String], checker: &CelAuthorizer) -> Result<Value, String> {
     let Some(fields) = this.as_object_mut() else { return Err("no such overload".to_owned()) };
-    match (name, given) {
+    match (name, args) {
         ("serviceAccount", [namespace, account]) => {
             fields.insert(name.to_owned(), format!("{namespace}:{account}").into());
         }
@@ -143,7 +142,7 @@ fn answer(name: &str, mut this: Value, given: &[String], rights: &Rights) -> Res
         }
         ("check", [verb]) => {
             fields.insert("verb".to_owned(), verb.as_str().into());
-            return rights.decide(&this);
+            return checker.decide(&this);
         }
         ("allowed" | "reason", []) => return Ok(fields.get(name).cloned().unwrap_or_default()),
         ("errored", []) => return Ok(false.into()),

@@ -1,7 +1,8 @@
-//! What mutations build: `Object.spec{replicas: 2}` and `JSONPatch{op: "add", path: "/metadata/labels", value: {}}`.
+//! Struct literals in CEL mutations: `Object.spec{replicas: 2}` and `JSONPatch{op: "add", path: "/metadata/labels", value:
+//! {}}`.
 //!
-//! Types of this form are not declared anywhere, so those that an expression names are declared for it alone. A value remembers the
-//! name it was built under, as its place in the object must be what the name says.
+//! These types are not predeclared; each expression gets an environment with those that it names. Each value is tagged with its
+//! type name, which must match its path in the object.
 //!
 //! Source: `apiserver/pkg/cel/mutation`.
 
@@ -16,35 +17,34 @@ use serde_json::{Map, Value};
 
 use super::value;
 
-/// The name of the type that a value was built as stands under this key, which no field can have.
-const TYPE: &str = "\0type";
+/// The key of a value's type tag; it cannot collide with a field name.
+const TYPE_KEY: &str = "\0type";
 const JSON_PATCH: &str = "JSONPatch";
 
 /// `Object{`, `Object.spec.template{`, `JSONPatch{`.
 static LITERALS: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"\b(Object(?:\.[A-Za-z_]\w*)*|JSONPatch)\s*\{").ok());
 
-/// A type of this form.
-struct Literal(Type);
+struct LiteralType(Type);
 
-impl StructType for Literal {
+impl StructType for LiteralType {
     fn get_type(&self) -> &Type {
         &self.0
     }
 
     fn new_value<'b, 'v>(&self, fields: BTreeMap<String, CowVal<'b, 'v>>) -> Result<Box<dyn Val + 'v>, ExecutionError> {
         let name = self.0.name();
-        let mut entries = vec![(TYPE.to_owned(), value::text(name))];
-        for (field, given) in fields {
-            let plain = value::to_json(&*given)
+        let mut entries = vec![(TYPE_KEY.to_owned(), value::text(name))];
+        for (field, field_value) in fields {
+            let json = value::to_json(&*field_value)
                 .ok_or_else(|| ExecutionError::function_error(name, format!("unsupported value of field {field}")))?;
-            entries.push((field, value::of_json(&plain)));
+            entries.push((field, value::from_json(&json)));
         }
-        Ok(Box::new(value::Map::of(entries)))
+        Ok(Box::new(value::Map::new(entries)))
     }
 }
 
-/// Declares the types that an expression builds; says whether there are any.
+/// Builds an environment with the struct types that `source` uses; `None` if it uses none.
 pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env>> {
     let found = LITERALS.as_ref()?.captures_iter(source);
     let names: BTreeSet<String> = found.map(|one| one[1].to_owned()).collect();
@@ -54,80 +54,76 @@ pub(super) fn declare(source: &str, env: impl FnOnce() -> Env) -> Option<Arc<Env
     let mut env = env();
     for name in names {
         // Each name is declared once.
-        let _ = env.add_type(Literal(Type::new_opaque_type(name)));
+        let _ = env.add_type(LiteralType(Type::new_opaque_type(name)));
     }
     Some(Arc::new(env))
 }
 
-/// A value that an expression has built.
+/// The result of a mutation expression, with type tags.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Constructed(pub(super) Value);
 
 impl Constructed {
-    /// The object, when it was built as this type and every part of it as the type of its place.
-    ///
-    /// # Errors
-    /// What was built as something else.
+    /// Returns the object after checking that it has type `type_` and that nested type names match their paths.
     pub fn object(&self, type_: &str) -> Result<Value, String> {
-        if self.0.get(TYPE).is_none() {
+        if self.0.get(TYPE_KEY).is_none() {
             return Err(format!("must evaluate to {type_}"));
         }
-        let mut faults = Vec::new();
-        check(&self.0, type_, &mut faults);
-        if faults.is_empty() { Ok(plain(&self.0)) } else { Err(faults.join("\n")) }
+        let mut errors = Vec::new();
+        check_type_names(&self.0, type_, &mut errors);
+        if errors.is_empty() { Ok(strip_type_names(&self.0)) } else { Err(errors.join("\n")) }
     }
 
     /// The operations of a JSON patch.
     ///
     /// # Errors
-    /// What is none, or was built as something else than its place.
+    /// If the value is not a list of `JSONPatch`, or a nested type name does not match its path.
     pub fn json_patch(&self) -> Result<Value, String> {
         let Some(operations) = self.0.as_array() else {
             return Err("JSONPatchType.expression should evaluate to array".to_owned());
         };
-        let mut faults = Vec::new();
+        let mut errors = Vec::new();
         for operation in operations {
-            if operation[TYPE] != JSON_PATCH {
+            if operation[TYPE_KEY] != JSON_PATCH {
                 return Err("JSONPatchType.expression should evaluate to array of JSONPatch".to_owned());
             }
-            if let Some(type_) = operation["value"].get(TYPE).and_then(Value::as_str) {
-                check(&operation["value"], type_, &mut faults);
+            if let Some(type_) = operation["value"].get(TYPE_KEY).and_then(Value::as_str) {
+                check_type_names(&operation["value"], type_, &mut errors);
             }
         }
-        if faults.is_empty() { Ok(plain(&self.0)) } else { Err(faults.join("\n")) }
+        if errors.is_empty() { Ok(strip_type_names(&self.0)) } else { Err(errors.join("\n")) }
     }
 }
 
-/// Maps and lists between have no names. Source: `typeCheck`.
-fn check(value: &Value, place: &str, faults: &mut Vec<String>) {
+/// Plain maps and lists add no segment to the expected name. Source: `typeCheck`.
+fn check_type_names(value: &Value, expected: &str, errors: &mut Vec<String>) {
     match value {
         Value::Object(fields) => {
-            let Some(type_) = fields.get(TYPE).and_then(Value::as_str) else {
-                fields.values().for_each(|value| check(value, place, faults));
+            let Some(type_) = fields.get(TYPE_KEY).and_then(Value::as_str) else {
+                fields.values().for_each(|value| check_type_names(value, expected, errors));
                 return;
             };
-            if type_ != place {
-                faults.push(format!(
-                    "unexpected type name \"{type_}\", expected \"{place}\", which matches field name path from root Object type"
+            if type_ != expected {
+                errors.push(format!(
+                    "unexpected type name \"{type_}\", expected \"{expected}\", which matches field name path from root Object type"
                 ));
             }
-            for (name, value) in fields.iter().filter(|(name, _)| *name != TYPE) {
-                check(value, &format!("{place}.{name}"), faults);
+            for (name, value) in fields.iter().filter(|(name, _)| *name != TYPE_KEY) {
+                check_type_names(value, &format!("{expected}.{name}"), errors);
             }
         }
-        Value::Array(items) => items.iter().for_each(|item| check(item, place, faults)),
+        Value::Array(items) => items.iter().for_each(|item| check_type_names(item, expected, errors)),
         _ => {}
     }
 }
 
-/// The same without the names of types.
-fn plain(value: &Value) -> Value {
+fn strip_type_names(value: &Value) -> Value {
     match value {
         Value::Object(fields) => {
-            let fields = fields.iter().filter(|(name, _)| *name != TYPE);
-            Value::Object(fields.map(|(name, value)| (name.clone(), plain(value))).collect::<Map<_, _>>())
+            let fields = fields.iter().filter(|(name, _)| *name != TYPE_KEY);
+            Value::Object(fields.map(|(name, value)| (name.clone(), strip_type_names(value))).collect::<Map<_, _>>())
         }
-        Value::Array(items) => Value::Array(items.iter().map(plain).collect()),
+        Value::Array(items) => Value::Array(items.iter().map(strip_type_names).collect()),
         other => other.clone(),
     }
 }

@@ -1,13 +1,14 @@
-//! CEL over objects: conditions and expressions that admission computes, with the functions that Kubernetes adds.
+//! CEL (Common Expression Language) evaluation for admission, with the Kubernetes function libraries.
 //!
-//! Source: `apiserver/pkg/cel/environment/base.go`. Not modelled: costs; of types only what `outcome` and `types` find.
+//! Source: `apiserver/pkg/cel/environment/base.go`. Not modelled: cost limits, and type checking beyond `type_check` and
+//! `field_check`.
 
 pub mod authorizer;
 mod construct;
-mod declared;
+pub mod field_check;
 mod library;
-pub mod outcome;
-pub mod types;
+mod schema_value;
+pub mod type_check;
 pub mod value;
 
 use std::sync::{Arc, LazyLock};
@@ -19,150 +20,136 @@ use serde_json::Value;
 
 use super::apiextensions::JSONSchemaProps;
 
-pub use authorizer::{Question, Rights};
+pub use authorizer::{AccessCheck, CelAuthorizer};
 pub use construct::Constructed;
 
-/// The standard functions, those on texts and lists, and what Kubernetes adds.
+/// The standard library, the string and list extensions, and the Kubernetes libraries.
 static ENVIRONMENT: LazyLock<Arc<Env>> = LazyLock::new(|| Arc::new(environment()));
 
 fn environment() -> Env {
     let mut env = Env::stdlib();
-    // They are declared once, on an environment that has none of their names.
+    // Cannot fail: each extension is added once to a fresh environment.
     let _ = env.add_extension(::cel::extensions::strings);
     let _ = env.add_extension(::cel::extensions::lists);
     let _ = env.add_extension(library::declare);
     env
 }
 
-/// What an expression may look at, by name. Cloning it copies pointers.
+/// The variables available to an expression. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Scope {
-    names: Vec<(String, Arc<dyn Val>)>,
-    /// For `authorizer`, with what the request is about.
-    rights: Option<(authorizer::Rights, Value)>,
+    variables: Vec<(String, Arc<dyn Val>)>,
+    /// Backs the `authorizer` variable; the value is `authorizer.requestResource`.
+    authorizer_state: Option<(authorizer::CelAuthorizer, Value)>,
 }
 
 impl Scope {
-    /// The same scope with one name more.
+    /// Adds a variable.
     #[must_use]
     pub fn with(self, name: &str, value: &Value) -> Self {
-        self.with_value(name, value::of_json(value))
+        self.with_value(name, value::from_json(value))
     }
 
-    /// The same scope with one name more, for a value whose parts have the types that `schema` declares.
+    /// Adds a variable whose values are typed according to `schema`.
     #[must_use]
-    pub fn with_declared(self, name: &str, value: &Value, schema: &JSONSchemaProps) -> Self {
-        self.with_value(name, declared::of(value, schema))
+    pub fn with_schema(self, name: &str, value: &Value, schema: &JSONSchemaProps) -> Self {
+        self.with_value(name, schema_value::convert(value, schema))
     }
 
-    /// The same scope with one name more, for an optional that holds such a value.
+    /// Like [`Self::with_schema`], wrapped in a CEL optional.
     #[must_use]
     pub fn with_optional(self, name: &str, value: &Value, schema: &JSONSchemaProps) -> Self {
-        self.with_value(name, Box::new(CelOptional::of(declared::of(value, schema))))
+        self.with_value(name, Box::new(CelOptional::of(schema_value::convert(value, schema))))
     }
 
     fn with_value(mut self, name: &str, value: value::Any) -> Self {
-        self.names.push((name.to_owned(), Arc::from(value)));
+        self.variables.push((name.to_owned(), Arc::from(value)));
         self
     }
 
-    /// The same scope with `authorizer`; `resource` is what the request is about.
+    /// Adds the `authorizer` variable; `resource` is the target of the request.
     #[must_use]
-    pub fn with_rights(self, rights: &Rights, resource: Value) -> Self {
-        Self { rights: Some((rights.clone(), resource)), ..self }
+    pub fn with_authorizer(self, authorizer_state: &CelAuthorizer, resource: Value) -> Self {
+        Self { authorizer_state: Some((authorizer_state.clone(), resource)), ..self }
     }
 
-    fn fill(&self, context: &mut Context<'_, '_>) {
-        for (name, value) in &self.names {
+    fn add_variables(&self, context: &mut Context<'_, '_>) {
+        for (name, value) in &self.variables {
             context.add_variable_as_val(name.clone(), value.clone_as_boxed());
         }
     }
 }
 
-/// Whether an expression can be read.
-///
-/// # Errors
-/// Where it cannot, in the words of the parser.
+/// Checks the syntax of an expression.
 pub fn check(source: &str) -> Result<(), String> {
     compile(source).map(|_| ())
 }
 
-/// Computes a condition.
-///
-/// # Errors
-/// In the words of Kubernetes, as far as the crate knows them.
-pub fn holds(source: &str, scope: &Scope) -> Result<bool, String> {
-    decide(source, scope).map_err(|why| match why {
-        Fault::Computed(why) => format!("expression '{source}' resulted in error: {why}"),
-        Fault::Read(why) => why,
+/// Evaluates a boolean expression. Error messages match those of Kubernetes as far as the `cel` crate allows.
+pub fn evaluate_condition(source: &str, scope: &Scope) -> Result<bool, String> {
+    evaluate_bool(source, scope).map_err(|reason| match reason {
+        EvalError::Runtime(reason) => format!("expression '{source}' resulted in error: {reason}"),
+        EvalError::Compile(reason) => reason,
     })
 }
 
-/// Why an expression gives nothing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fault {
-    /// It cannot be read, or is no condition.
-    Read(String),
-    /// It cannot be computed: a key that is not there, a division by zero.
-    Computed(String),
+pub enum EvalError {
+    /// The expression does not compile or is not boolean.
+    Compile(String),
+    /// Evaluation failed, for example on a missing key or a division by zero.
+    Runtime(String),
 }
 
-/// Computes a condition, for those who have their own words about one that cannot be computed.
-///
-/// # Errors
-/// Why it gives nothing.
-pub fn decide(source: &str, scope: &Scope) -> Result<bool, Fault> {
-    let program = compile(source).map_err(Fault::Read)?;
-    let context = context_of(scope, Arc::clone(&ENVIRONMENT)).map_err(Fault::Read)?;
-    let value = Computed::resolve_val(program.expression(), &context).map_err(|error| Fault::Computed(told(&error)))?;
-    let holds = value.downcast_ref::<CelBool>().map(|holds| *holds.inner());
-    holds.ok_or_else(|| {
+/// Like [`evaluate_condition`], with a structured error for callers that format their own message.
+pub fn evaluate_bool(source: &str, scope: &Scope) -> Result<bool, EvalError> {
+    let program = compile(source).map_err(EvalError::Compile)?;
+    let context = build_context(scope, Arc::clone(&ENVIRONMENT)).map_err(EvalError::Compile)?;
+    let value = Computed::resolve_val(program.expression(), &context)
+        .map_err(|error| EvalError::Runtime(error_message(&error)))?;
+    let result = value.downcast_ref::<CelBool>().map(|holds| *holds.inner());
+    result.ok_or_else(|| {
         let type_ = value.get_type().name();
-        Fault::Read(format!("cel expression evaluates to {type_}, but a bool was expected"))
+        EvalError::Compile(format!("cel expression evaluates to {type_}, but a bool was expected"))
     })
 }
 
-/// Computes an expression.
-///
-/// # Errors
-/// In the words of Kubernetes, as far as the crate knows them.
-pub fn compute(source: &str, scope: &Scope) -> Result<Value, String> {
+/// Evaluates an expression to JSON. Error messages match those of Kubernetes as far as the `cel` crate allows.
+pub fn evaluate(source: &str, scope: &Scope) -> Result<Value, String> {
     let env = construct::declare(source, environment).unwrap_or_else(|| Arc::clone(&ENVIRONMENT));
-    let program = env.compile(source).map_err(|errors| format!("compilation failed: {}", indented(&errors)))?;
-    let context = context_of(scope, env)?;
-    let failed = |error| format!("expression '{source}' resulted in error: {}", told(&error));
+    let program =
+        env.compile(source).map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))?;
+    let context = build_context(scope, env)?;
+    let failed = |error| format!("expression '{source}' resulted in error: {}", error_message(&error));
     let value = Computed::resolve_val(program.expression(), &context).map_err(failed)?;
     value::to_json(&*value).ok_or_else(|| format!("expression '{source}' gives no plain value"))
 }
 
-/// Computes an expression that builds an object or a JSON patch.
-///
-/// # Errors
-/// As [`compute`].
+/// Evaluates a mutation expression, which builds an object or a JSON patch.
 pub fn construct(source: &str, scope: &Scope) -> Result<Constructed, String> {
-    compute(source, scope).map(Constructed)
+    evaluate(source, scope).map(Constructed)
 }
 
-/// The words of the parser, with the line it speaks of as `cel-go` indents it.
-fn indented(errors: &impl std::fmt::Display) -> String {
+/// Indents the quoted source line as `cel-go` does.
+fn format_parse_errors(errors: &impl std::fmt::Display) -> String {
     errors.to_string().replace("\n|", "\n |")
 }
 
-fn context_of(scope: &Scope, env: Arc<Env>) -> Result<Context<'static, 'static>, String> {
+fn build_context(scope: &Scope, env: Arc<Env>) -> Result<Context<'static, 'static>, String> {
     let mut context = Context::with_env(env);
-    if let Some((rights, resource)) = &scope.rights {
-        rights.declare(&mut context, resource)?;
+    if let Some((authorizer_state, resource)) = &scope.authorizer_state {
+        authorizer_state.declare(&mut context, resource)?;
     }
-    scope.fill(&mut context);
+    scope.add_variables(&mut context);
     Ok(context)
 }
 
 fn compile(source: &str) -> Result<Program, String> {
-    ENVIRONMENT.compile(source).map_err(|errors| format!("compilation failed: {}", indented(&errors)))
+    ENVIRONMENT.compile(source).map_err(|errors| format!("compilation failed: {}", format_parse_errors(&errors)))
 }
 
-/// Why an expression could not be computed, in the words of `cel-go`.
-fn told(error: &ExecutionError) -> String {
+/// The message that `cel-go` gives for a runtime error.
+fn error_message(error: &ExecutionError) -> String {
     match error {
         ExecutionError::NoSuchKey(name) => format!("no such key: {name}"),
         ExecutionError::UndeclaredReference(name) => format!("undeclared reference to '{name}' (in container '')"),

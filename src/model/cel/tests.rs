@@ -1,8 +1,8 @@
-//! Expressions as people write them in policies.
+//! Tests of CEL evaluation with typical policy expressions.
 
 use serde_json::{Value, json};
 
-use super::{Scope, compute, holds};
+use super::{Scope, evaluate, evaluate_condition};
 
 fn scope() -> Scope {
     let object = json!({"metadata": {"name": "web", "labels": {"b": "2", "a": "1"}}, "spec": {"replicas": 3,
@@ -35,30 +35,33 @@ fn conditions_as_policies_have_them() {
             true,
         ),
     ] {
-        assert_eq!(holds(source, &scope()), Ok(expected), "{source}");
+        assert_eq!(evaluate_condition(source, &scope()), Ok(expected), "{source}");
     }
 }
 
 #[test]
 fn errors_are_those_of_kubernetes() {
-    let refused = |source: &str| holds(source, &scope()).unwrap_err();
-    assert_eq!(refused("object.spec.paused"), "expression 'object.spec.paused' resulted in error: no such key: paused");
-    assert_eq!(refused("object.spec.replicas"), "cel expression evaluates to int, but a bool was expected");
-    assert!(refused("object.spec.").starts_with("compilation failed: ERROR: <input>:1:"));
+    let error_for = |source: &str| evaluate_condition(source, &scope()).unwrap_err();
+    assert_eq!(
+        error_for("object.spec.paused"),
+        "expression 'object.spec.paused' resulted in error: no such key: paused"
+    );
+    assert_eq!(error_for("object.spec.replicas"), "cel expression evaluates to int, but a bool was expected");
+    assert!(error_for("object.spec.").starts_with("compilation failed: ERROR: <input>:1:"));
 }
 
 #[test]
 fn values_keep_their_order() {
-    assert_eq!(compute("object.metadata.labels.map(k, k)", &scope()), Ok(json!(["a", "b"])));
-    assert_eq!(compute("'replicas: ' + string(object.spec.replicas)", &scope()), Ok(json!("replicas: 3")));
+    assert_eq!(evaluate("object.metadata.labels.map(k, k)", &scope()), Ok(json!(["a", "b"])));
+    assert_eq!(evaluate("'replicas: ' + string(object.spec.replicas)", &scope()), Ok(json!("replicas: 3")));
     assert_eq!(
-        compute("[{'op': 'add', 'path': '/metadata/labels/x', 'value': object.metadata.labels}]", &scope()),
+        evaluate("[{'op': 'add', 'path': '/metadata/labels/x', 'value': object.metadata.labels}]", &scope()),
         Ok(json!([{"op": "add", "path": "/metadata/labels/x", "value": {"a": "1", "b": "2"}}]))
     );
 }
 
 #[test]
-fn a_schema_says_what_a_text_or_a_number_is() {
+fn values_are_typed_by_the_schema() {
     let schema = crate::from_value(json!({"type": "object", "properties": {
         "not-before": {"type": "string", "format": "date-time"}, "day": {"type": "string", "format": "date"},
         "period": {"type": "string", "format": "duration"}, "key": {"type": "string", "format": "byte"},
@@ -67,7 +70,7 @@ fn a_schema_says_what_a_text_or_a_number_is() {
     .unwrap();
     let value = json!({"not-before": "2026-01-01T12:00:00Z", "day": "2026-01-02", "period": "36h", "key": "aGk=", "ratio": 1,
         "namespace": "shop", "labels": {"a-b": "c"}});
-    let scope = Scope::default().with_declared("self", &value, &schema);
+    let scope = Scope::default().with_schema("self", &value, &schema);
     for source in [
         "self.not__dash__before + duration('12h') == self.day",
         "self.period.getHours() == 36",
@@ -76,6 +79,6 @@ fn a_schema_says_what_a_text_or_a_number_is() {
         "self.__namespace__ == 'shop'",
         "self.labels['a-b'] == 'c'",
     ] {
-        assert_eq!(holds(source, &scope), Ok(true), "{source}");
+        assert_eq!(evaluate_condition(source, &scope), Ok(true), "{source}");
     }
 }

@@ -1,5 +1,5 @@
-//! Values: objects as CEL sees them. Whole objects are shared, never copied, and maps keep an order, which the
-//! crate's own maps do not.
+//! CEL values for JSON data. Maps and lists are reference-counted, and maps iterate in key order, unlike those of the `cel`
+//! crate.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use cel::common::types::{
 use cel::common::value::{CowVal, StaticVal, Val};
 use serde_json::Value;
 
-/// Any value.
+/// A CEL value of any type.
 pub type Any = Box<dyn Val>;
 
 /// A map with text keys. Cloning it copies a pointer.
@@ -23,7 +23,7 @@ pub struct Map(Arc<BTreeMap<String, Entry>>);
 #[derive(Clone, Debug, Default)]
 pub struct List(Arc<Vec<Any>>);
 
-/// A value of a map, with its key as the comprehensions see it.
+/// A map entry; the key is also stored as a CEL string so that comprehensions can borrow it.
 #[derive(Debug)]
 struct Entry {
     key: CelString<'static>,
@@ -31,47 +31,42 @@ struct Entry {
 }
 
 impl Map {
-    /// The map with these entries.
-    pub fn of(entries: impl IntoIterator<Item = (String, Any)>) -> Self {
+    pub fn new(entries: impl IntoIterator<Item = (String, Any)>) -> Self {
         let entry = |(name, value): (String, Any)| (name.clone(), Entry { key: CelString::from(name), value });
         Self(Arc::new(entries.into_iter().map(entry).collect()))
     }
 }
 
 impl List {
-    /// The list of these elements.
-    pub fn of(elements: impl IntoIterator<Item = Any>) -> Self {
+    pub fn new(elements: impl IntoIterator<Item = Any>) -> Self {
         Self(Arc::new(elements.into_iter().collect()))
     }
 }
 
-/// A text.
 pub fn text(text: impl Into<String>) -> Any {
     Box::new(CelString::from(text.into()))
 }
 
-/// A whole number.
 pub fn number(number: i64) -> Any {
     Box::new(CelInt::from(number))
 }
 
-/// A count.
+/// A CEL `int`, saturating at `i64::MAX`.
 pub fn count(count: u64) -> Any {
     number(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
-/// Yes or no.
 pub fn flag(flag: bool) -> Any {
     Box::new(CelBool::from(flag))
 }
 
 /// The entries of a JSON object; none for anything else.
 pub fn entries_of(value: &Value) -> Vec<(String, Any)> {
-    value.as_object().into_iter().flatten().map(|(key, value)| (key.clone(), of_json(value))).collect()
+    value.as_object().into_iter().flatten().map(|(key, value)| (key.clone(), from_json(value))).collect()
 }
 
-/// JSON as CEL sees it: every whole number is an `int`.
-pub fn of_json(value: &Value) -> Any {
+/// Every JSON integer becomes a CEL `int`.
+pub fn from_json(value: &Value) -> Any {
     match value {
         Value::Null => Box::new(CelNull),
         Value::Bool(bool) => flag(*bool),
@@ -80,8 +75,8 @@ pub fn of_json(value: &Value) -> Any {
             Some(whole) => number(whole),
             None => Box::new(CelDouble::from(amount.as_f64().unwrap_or_default())),
         },
-        Value::Array(elements) => Box::new(List::of(elements.iter().map(of_json))),
-        Value::Object(_) => Box::new(Map::of(entries_of(value))),
+        Value::Array(elements) => Box::new(List::new(elements.iter().map(from_json))),
+        Value::Object(_) => Box::new(Map::new(entries_of(value))),
     }
 }
 
@@ -112,8 +107,9 @@ impl Val for Map {
 
     fn equals(&self, other: &dyn Val) -> bool {
         other.downcast_ref::<Self>().is_some_and(|other| {
-            let same =
-                |key: &String, entry: &Entry| other.0.get(key).is_some_and(|twin| entry.value.equals(&*twin.value));
+            let same = |key: &String, entry: &Entry| {
+                other.0.get(key).is_some_and(|other_entry| entry.value.equals(&*other_entry.value))
+            };
             self.0.len() == other.0.len() && self.0.iter().all(|(key, entry)| same(key, entry))
         })
     }
@@ -160,7 +156,7 @@ impl Iterable for Map {
     where
         Self: 'v,
     {
-        Box::new(Lent(self.0.values().map(|entry| &entry.key as &(dyn Val + 'static))))
+        Box::new(IterAdapter(self.0.values().map(|entry| &entry.key as &(dyn Val + 'static))))
     }
 }
 
@@ -222,7 +218,7 @@ impl Val for List {
 
 impl StaticVal for List {}
 
-/// A list behind a list, of either kind.
+/// Concatenation with a [`List`] or a `CelList`.
 impl Adder for List {
     fn add<'b, 'v>(&'b self, other: &(dyn Val + 'v)) -> Result<CowVal<'b, 'v>, ExecutionError>
     where
@@ -232,7 +228,7 @@ impl Adder for List {
         let theirs: Vec<Any> = match (other.downcast_ref::<Self>(), other.downcast_ref::<CelList>()) {
             (Some(other), _) => other.0.iter().map(|element| element.clone_as_boxed()).collect(),
             (None, Some(other)) => {
-                other.inner().iter().filter_map(|element| Some(of_json(&to_json(&**element)?))).collect()
+                other.inner().iter().filter_map(|element| Some(from_json(&to_json(&**element)?))).collect()
             }
             (None, None) => {
                 return Err(ExecutionError::UnexpectedType {
@@ -241,7 +237,7 @@ impl Adder for List {
                 });
             }
         };
-        Ok(CowVal::owned(Self::of(own.chain(theirs))))
+        Ok(CowVal::owned(Self::new(own.chain(theirs))))
     }
 }
 
@@ -263,7 +259,7 @@ impl Indexer for List {
                 return Err(ExecutionError::UnexpectedType { got: format!("{index:?}"), want: "int".into() });
             }
         };
-        // A place that is not there yet is like a field that is not there yet: the goal is not reached.
+        // Reported like a missing key, so that a scenario goal counts as not yet reached.
         let element = position.and_then(|position| self.0.get(position));
         element.map(|element| CowVal::Borrowed(&**element)).ok_or_else(|| ExecutionError::no_such_key("index"))
     }
@@ -281,7 +277,7 @@ impl Iterable for List {
     where
         Self: 'v,
     {
-        Box::new(Lent(self.0.iter().map(|element| &**element)))
+        Box::new(IterAdapter(self.0.iter().map(|element| &**element)))
     }
 }
 
@@ -295,16 +291,16 @@ fn size(length: usize) -> CelInt {
     CelInt::from(i64::try_from(length).unwrap_or(i64::MAX))
 }
 
-/// Rust's iterator as the crate wants it.
-struct Lent<I>(I);
+/// Adapts a Rust iterator to the `cel` crate's iterator trait.
+struct IterAdapter<I>(I);
 
-impl<'b, 'v, I: Iterator<Item = &'b (dyn Val + 'static)>> Elements<'b, 'v> for Lent<I> {
+impl<'b, 'v, I: Iterator<Item = &'b (dyn Val + 'static)>> Elements<'b, 'v> for IterAdapter<I> {
     fn next(&mut self) -> Option<&'b (dyn Val + 'v)> {
         self.0.next().map(|element| element as &'b (dyn Val + 'v))
     }
 }
 
-/// A computed value as JSON; `None` for what has no plain form.
+/// `None` for values without a JSON representation.
 pub fn to_json(value: &dyn Val) -> Option<Value> {
     if let Some(map) = value.downcast_ref::<Map>() {
         let entries = map.0.iter().map(|(key, entry)| Some((key.clone(), to_json(&*entry.value)?)));
@@ -317,7 +313,7 @@ pub fn to_json(value: &dyn Val) -> Option<Value> {
         return list.inner().iter().map(|element| to_json(&**element)).collect::<Option<Vec<_>>>().map(Value::Array);
     }
     if let Some(map) = value.downcast_ref::<CelMap>() {
-        // Its own order is a matter of chance.
+        // Sort the keys: the iteration order of `CelMap` is not deterministic.
         let mut fields = BTreeMap::new();
         let mut keys = map.as_iterable()?.iter();
         while let Some(key) = keys.next() {

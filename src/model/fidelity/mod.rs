@@ -1,7 +1,7 @@
 //! How faithful podlab is, kind by kind: the table behind `podlab fidelity` and the page `docs/fidelity.md`.
 //!
-//! A kind that nobody simulates is still stored, defaulted, checked and printed; the table says so, so that nobody takes the
-//! silence of a cluster for an answer.
+//! A kind without a controller is still stored, defaulted, validated and printed. The table lists these kinds so that users do
+//! not mistake the lack of a reaction for real behaviour.
 
 mod rows;
 
@@ -12,22 +12,21 @@ use serde::Serialize;
 use super::kind::Kind;
 use rows::ROWS;
 
-/// How faithful something is.
+/// How closely a feature follows Kubernetes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
-    /// It behaves as in Kubernetes.
+    /// Behaves as in Kubernetes.
     Modelled,
-    /// It behaves alike; the sentence says what is left out.
+    /// Behaves similarly; the note says what is left out.
     Simplified,
-    /// It is stored, defaulted, checked and printed; nothing acts on it.
+    /// Stored, defaulted, validated and printed, but no component acts on it.
     StoredOnly,
-    /// It is refused, or has no effect.
+    /// Rejected, or without effect.
     NotModelled,
 }
 
 impl Level {
-    /// As people read it.
     #[must_use]
     pub const fn text(self) -> &'static str {
         match self {
@@ -39,14 +38,12 @@ impl Level {
     }
 }
 
-/// One line of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Row {
-    /// The kind, or what else is meant: `kubectl`, `API`.
+    /// A kind, or another area such as `kubectl` or `API`.
     pub kind: &'static str,
-    /// Which of its fields or duties.
+    /// The fields or behaviour that the row covers.
     pub part: &'static str,
-    /// How faithful.
     pub level: Level,
     /// One sentence.
     pub note: &'static str,
@@ -56,16 +53,16 @@ const fn row(kind: &'static str, part: &'static str, level: Level, note: &'stati
     Row { kind, part, level, note }
 }
 
-/// What is said of kinds that nobody simulates.
+/// The note for kinds that are only stored.
 const UNSIMULATED: &str =
     "Stored, not simulated: defaulted, checked, printed and watched, but no component acts on it.";
 
-/// Kinds that nobody simulates, unless [`ROWS`] says something of them.
+/// A kind without an entry in [`ROWS`] is only stored.
 fn is_unsimulated(kind: Kind) -> bool {
     ROWS.iter().all(|row| row.kind != kind.name())
 }
 
-/// The table: what is written above, and a line for every kind that nobody simulates.
+/// The explicit rows, plus one for each kind that is only stored.
 #[must_use]
 pub fn rows() -> Vec<Row> {
     let others = Kind::all().filter(|kind| is_unsimulated(*kind));
@@ -78,7 +75,7 @@ pub fn rows() -> Vec<Row> {
 pub fn markdown() -> String {
     let mut text = "| kind | part | | |\n|---|---|---|---|\n".to_owned();
     for row in rows().iter().filter(|row| row.note != UNSIMULATED) {
-        // Writing into a String has no way to fail.
+        // Writing to a `String` cannot fail.
         let _ = writeln!(text, "| {} | {} | {} | {} |", row.kind, row.part, row.level.text(), row.note);
     }
     let others: Vec<&str> = Kind::all().filter(|kind| is_unsimulated(*kind)).map(Kind::name).collect();
@@ -91,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_is_told_of() {
+    fn every_kind_has_a_row() {
         let rows = rows();
         for kind in Kind::all() {
             assert!(rows.iter().any(|row| row.kind == kind.name()), "{kind}");
@@ -99,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_tells_the_same() {
+    fn docs_page_matches_the_table() {
         let page = include_str!("../../../docs/fidelity.md");
         let table = markdown();
         assert!(page.contains(&table), "put this into docs/fidelity.md:\n{table}");

@@ -1,4 +1,4 @@
-//! The table itself. What is added here goes into `docs/fidelity.md` as well; a test prints the page.
+//! The rows of the fidelity table. `docs/fidelity.md` must contain the same rows; a test prints the expected text.
 
 use super::Level::{Modelled, NotModelled, Simplified, StoredOnly};
 use super::{Row, row};

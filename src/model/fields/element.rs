@@ -1,41 +1,35 @@
-//! One step of the way to a field: the name of a field, the keys of a list's element, the element itself, or an index.
+//! Elements of a field path: a field name, the keys of a list item, a set member, or an index.
 
 use std::fmt;
 
 use serde_json::{Map, Value};
 
-/// A step. The order is that of upstream: names, keys, elements, indices.
+/// One element of a field path. The variants are in upstream's sort order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Element {
-    /// The field of this name.
+pub enum PathElement {
     Field(String),
     /// The element of a list that has these keys, sorted by name.
     Key(Vec<(String, Scalar)>),
-    /// This element of a set.
+    /// A member of a set-type list.
     Item(Scalar),
-    /// The element at this place.
     Index(i64),
 }
 
-/// A value that tells elements of a list apart.
+/// A value that identifies a list item.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scalar {
-    /// A whole number.
     Int(i64),
     /// Any other number, in JSON's notation.
     Float(String),
-    /// A text.
     Text(String),
-    /// True or false.
     Bool(bool),
-    /// Nothing.
     Null,
 }
 
 impl Scalar {
-    /// The scalar behind a JSON value; `None` for maps and lists.
+    /// `None` for maps and lists.
     #[must_use]
-    pub fn of(value: &Value) -> Option<Self> {
+    pub fn from_value(value: &Value) -> Option<Self> {
         Some(match value {
             Value::Null => Self::Null,
             Value::Bool(value) => Self::Bool(*value),
@@ -68,15 +62,14 @@ impl fmt::Display for Scalar {
     }
 }
 
-impl Element {
-    /// The step to a field.
+impl PathElement {
     pub fn field(name: impl Into<String>) -> Self {
         Self::Field(name.into())
     }
 
     /// As a key of `FieldsV1`: `f:spec`, `k:{"name":"app"}`, `v:"example.com/keep"`, `i:0`.
     #[must_use]
-    pub fn name(&self) -> String {
+    pub fn to_fields_v1_key(&self) -> String {
         match self {
             Self::Field(name) => format!("f:{name}"),
             Self::Key(keys) => {
@@ -88,10 +81,7 @@ impl Element {
         }
     }
 
-    /// Reads a key of `FieldsV1`; `Ok(None)` for kinds of steps that are not known, which are left out.
-    ///
-    /// # Errors
-    /// In upstream's words when it cannot be read.
+    /// Parses a `FieldsV1` key, with upstream's error messages. Returns `Ok(None)` for an unknown prefix, which callers skip.
     pub fn parse(name: &str) -> Result<Option<Self>, String> {
         let Some((kind, content)) = name.split_at_checked(2) else {
             return Err("key must be 2 characters long:".to_owned());
@@ -102,14 +92,14 @@ impl Element {
         let json = |text: &str| serde_json::from_str::<Value>(text).map_err(|error| error.to_string());
         Ok(Some(match kind {
             "f:" => Self::field(content),
-            "v:" => Self::Item(Scalar::of(&json(content)?).ok_or("not a scalar")?),
+            "v:" => Self::Item(Scalar::from_value(&json(content)?).ok_or("not a scalar")?),
             "i:" => {
                 Self::Index(content.parse().map_err(|_| format!("strconv.Atoi: parsing {content:?}: invalid syntax"))?)
             }
             "k:" => {
                 let value = json(content)?;
                 let keys = value.as_object().ok_or("not an object")?;
-                let key = |(name, value): (&String, &Value)| Some((name.clone(), Scalar::of(value)?));
+                let key = |(name, value): (&String, &Value)| Some((name.clone(), Scalar::from_value(value)?));
                 Self::Key(keys.iter().map(key).collect::<Option<_>>().ok_or("not a scalar")?)
             }
             _ => return Ok(None),
@@ -117,7 +107,7 @@ impl Element {
     }
 }
 
-impl fmt::Display for Element {
+impl fmt::Display for PathElement {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Field(name) => write!(f, ".{name}"),

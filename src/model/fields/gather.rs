@@ -1,84 +1,84 @@
-//! Every field that an object says something of. Source: `typed/tofieldset.go`, `typed/validate.go`.
+//! Conversion of an object to its field set, and validation of list keys. Source: `typed/tofieldset.go`, `typed/validate.go`.
 
 use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::element::Element;
+use super::element::PathElement;
+use super::merge_schema::MergeSchema;
 use super::set::FieldSet;
-use super::shape::Shape;
 
-/// The fields that `value` says something of, as who applies it manages them.
+/// The fields that a manager owns after applying `value`.
 #[must_use]
-pub fn gather(value: &Value, shape: Shape<'_>) -> FieldSet {
+pub fn gather(value: &Value, schema: MergeSchema<'_>) -> FieldSet {
     let mut set = FieldSet::default();
-    collect(value, shape, &mut Vec::new(), &mut set);
+    collect(value, schema, &mut Vec::new(), &mut set);
     set
 }
 
-fn collect(value: &Value, shape: Shape<'_>, path: &mut Vec<Element>, set: &mut FieldSet) {
+fn collect(value: &Value, schema: MergeSchema<'_>, path: &mut Vec<PathElement>, set: &mut FieldSet) {
     match value {
-        Value::Object(map) if !shape.is_atomic_map() => {
+        Value::Object(map) if !schema.is_atomic_map() => {
             for (name, value) in map {
-                path.push(Element::field(name));
-                collect(value, shape.field(name), path, set);
+                path.push(PathElement::field(name));
+                collect(value, schema.field(name), path, set);
                 let is_empty = value.is_null() || value.as_object().is_some_and(serde_json::Map::is_empty);
-                if is_empty || !shape.declares(name) {
+                if is_empty || !schema.declares(name) {
                     set.insert(path);
                 }
                 path.pop();
             }
         }
-        Value::Array(items) if shape.is_associative() => elements(items, shape, path, set),
+        Value::Array(items) if schema.is_associative() => collect_items(items, schema, path, set),
         _ => set.insert(path),
     }
 }
 
-fn elements(items: &[Value], shape: Shape<'_>, path: &mut Vec<Element>, set: &mut FieldSet) {
-    let known: Vec<_> = items.iter().filter_map(|item| Some((shape.element_of(item).ok()?, item))).collect();
-    for (element, item) in &known {
-        let stands = known.iter().filter(|(other, _)| other == element).count();
+fn collect_items(items: &[Value], schema: MergeSchema<'_>, path: &mut Vec<PathElement>, set: &mut FieldSet) {
+    let keyed: Vec<_> = items.iter().filter_map(|item| Some((schema.path_element(item).ok()?, item))).collect();
+    for (element, item) in &keyed {
+        let occurrences = keyed.iter().filter(|(other, _)| other == element).count();
         path.push(element.clone());
-        if stands == 1 {
-            collect(item, shape.elements(), path, set);
+        if occurrences == 1 {
+            collect(item, schema.elements(), path, set);
         }
         set.insert(path);
         path.pop();
     }
 }
 
-/// Checks that the elements of lists can be told apart.
+/// Checks that the items of associative lists have valid, unique keys.
 ///
 /// # Errors
-/// Every fault with its path, in upstream's words: `.spec.containers: duplicate entries for key [name="app"]`.
-pub fn validate(value: &Value, shape: Shape<'_>) -> Result<(), String> {
-    let mut faults = Vec::new();
-    check(value, shape, "", &mut faults);
-    match &faults[..] {
+/// All errors with their paths, as upstream formats them: `.spec.containers: duplicate entries for key [name="app"]`.
+pub fn validate(value: &Value, schema: MergeSchema<'_>) -> Result<(), String> {
+    let mut errors = Vec::new();
+    check(value, schema, "", &mut errors);
+    match &errors[..] {
         [] => Ok(()),
         [only] => Err(only.clone()),
         all => Err(format!("errors:\n  {}", all.join("\n  "))),
     }
 }
 
-fn check(value: &Value, shape: Shape<'_>, path: &str, faults: &mut Vec<String>) {
+fn check(value: &Value, schema: MergeSchema<'_>, path: &str, errors: &mut Vec<String>) {
     match value {
         Value::Object(map) => {
             for (name, value) in map {
-                check(value, shape.field(name), &format!("{path}.{name}"), faults);
+                check(value, schema.field(name), &format!("{path}.{name}"), errors);
             }
         }
-        Value::Array(items) if shape.is_associative() => {
+        Value::Array(items) if schema.is_associative() => {
             let mut seen = BTreeSet::new();
             for (index, item) in items.iter().enumerate() {
-                match shape.element_of(item) {
-                    Err(why) => return faults.push(format!("{path}: element {index}: {why}")),
+                match schema.path_element(item) {
+                    Err(why) => return errors.push(format!("{path}: element {index}: {why}")),
                     Ok(element) => {
-                        let place = format!("{path}{element}");
+                        let item_path = format!("{path}{element}");
                         if !seen.insert(element.clone()) {
-                            faults.push(format!("{path}: duplicate entries for key {element}"));
+                            errors.push(format!("{path}: duplicate entries for key {element}"));
                         }
-                        check(item, shape.elements(), &place, faults);
+                        check(item, schema.elements(), &item_path, errors);
                     }
                 }
             }

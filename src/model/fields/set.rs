@@ -4,29 +4,29 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value};
 
-use super::element::Element;
+use super::element::PathElement;
 
-/// A set of fields: a tree of steps, some of which are members themselves.
+/// A set of field paths, stored as a trie.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FieldSet {
-    members: BTreeSet<Element>,
-    children: BTreeMap<Element, FieldSet>,
+    members: BTreeSet<PathElement>,
+    children: BTreeMap<PathElement, FieldSet>,
 }
 
 impl FieldSet {
-    /// The set of these fields, each given by the names on the way to it.
+    /// Builds a set from paths of field names.
     #[must_use]
-    pub fn of_names(paths: &[&[&str]]) -> Self {
+    pub fn from_paths(paths: &[&[&str]]) -> Self {
         let mut set = Self::default();
         for path in paths {
-            let path: Vec<_> = path.iter().map(|name| Element::field(*name)).collect();
+            let path: Vec<_> = path.iter().map(|name| PathElement::field(*name)).collect();
             set.insert(&path);
         }
         set
     }
 
-    /// Adds a field; what is above it does not become a member.
-    pub fn insert(&mut self, path: &[Element]) {
+    /// Adds a path; its ancestors do not become members.
+    pub fn insert(&mut self, path: &[PathElement]) {
         match path {
             [] => {}
             [last] => {
@@ -36,48 +36,44 @@ impl FieldSet {
         }
     }
 
-    /// Whether it has no member.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.members.is_empty() && self.children.values().all(Self::is_empty)
     }
 
-    /// Whether this very field is a member.
+    /// Whether exactly this path is a member.
     #[must_use]
-    pub fn has(&self, path: &[Element]) -> bool {
+    pub fn contains(&self, path: &[PathElement]) -> bool {
         match path {
             [] => false,
             [last] => self.members.contains(last),
-            [first, rest @ ..] => self.children.get(first).is_some_and(|child| child.has(rest)),
+            [first, rest @ ..] => self.children.get(first).is_some_and(|child| child.contains(rest)),
         }
     }
 
-    /// Whether this step is a member.
-    pub(super) fn has_member(&self, element: &Element) -> bool {
+    pub(super) fn has_member(&self, element: &PathElement) -> bool {
         self.members.contains(element)
     }
 
-    /// What is below a step, if there is anything.
-    pub(super) fn below(&self, element: &Element) -> Option<&Self> {
+    /// The subset under `element`, unless it is empty.
+    pub(super) fn child_set(&self, element: &PathElement) -> Option<&Self> {
         self.children.get(element).filter(|child| !child.is_empty())
     }
 
-    /// The steps that have something below them.
-    pub(super) fn branches(&self) -> impl Iterator<Item = (&Element, &Self)> {
+    /// The subsets under each element.
+    pub(super) fn branches(&self) -> impl Iterator<Item = (&PathElement, &Self)> {
         self.children.iter()
     }
 
-    /// The set of these members and branches.
-    pub(super) fn from_parts(members: BTreeSet<Element>, children: BTreeMap<Element, Self>) -> Self {
+    pub(super) fn from_parts(members: BTreeSet<PathElement>, children: BTreeMap<PathElement, Self>) -> Self {
         Self { members, children }
     }
 
     /// The members of this level.
-    pub(super) fn members(&self) -> &BTreeSet<Element> {
+    pub(super) fn members(&self) -> &BTreeSet<PathElement> {
         &self.members
     }
 
-    /// The fields of either.
     #[must_use]
     pub fn union(&self, other: &Self) -> Self {
         let mut union = self.clone();
@@ -89,51 +85,52 @@ impl FieldSet {
         union
     }
 
-    /// The fields of both.
     #[must_use]
     pub fn intersection(&self, other: &Self) -> Self {
         let members = self.members.intersection(&other.members).cloned().collect();
-        let both = |(element, child): (&Element, &Self)| {
+        let both = |(element, child): (&PathElement, &Self)| {
             let child = child.intersection(other.children.get(element)?);
             (!child.is_empty()).then(|| (element.clone(), child))
         };
         Self { members, children: self.children.iter().filter_map(both).collect() }
     }
 
-    /// The fields that are not in `other`.
     #[must_use]
     pub fn difference(&self, other: &Self) -> Self {
         let members = self.members.difference(&other.members).cloned().collect();
-        let left = |(element, child): (&Element, &Self)| {
-            let child = other.children.get(element).map_or_else(|| child.clone(), |gone| child.difference(gone));
+        let remaining = |(element, child): (&PathElement, &Self)| {
+            let child = other.children.get(element).map_or_else(|| child.clone(), |removed| child.difference(removed));
             (!child.is_empty()).then(|| (element.clone(), child))
         };
-        Self { members, children: self.children.iter().filter_map(left).collect() }
+        Self { members, children: self.children.iter().filter_map(remaining).collect() }
     }
 
     /// The fields that are neither in `other` nor below one of its members.
     #[must_use]
-    pub fn outside(&self, other: &Self) -> Self {
+    pub fn recursive_difference(&self, other: &Self) -> Self {
         let members = self.members.difference(&other.members).cloned().collect();
-        let left = |(element, child): (&Element, &Self)| {
+        let remaining = |(element, child): (&PathElement, &Self)| {
             if other.members.contains(element) {
                 return None;
             }
-            let child = other.children.get(element).map_or_else(|| child.clone(), |gone| child.outside(gone));
+            let child = other
+                .children
+                .get(element)
+                .map_or_else(|| child.clone(), |removed| child.recursive_difference(removed));
             (!child.is_empty()).then(|| (element.clone(), child))
         };
-        Self { members, children: self.children.iter().filter_map(left).collect() }
+        Self { members, children: self.children.iter().filter_map(remaining).collect() }
     }
 
-    /// Every field in upstream's order: the members of a level, then what is below.
+    /// All paths in upstream's order: the members of a level, then its children.
     #[must_use]
-    pub fn paths(&self) -> Vec<Vec<Element>> {
+    pub fn paths(&self) -> Vec<Vec<PathElement>> {
         let mut paths = Vec::new();
         self.collect(&mut Vec::new(), &mut paths);
         paths
     }
 
-    fn collect(&self, prefix: &mut Vec<Element>, paths: &mut Vec<Vec<Element>>) {
+    fn collect(&self, prefix: &mut Vec<PathElement>, paths: &mut Vec<Vec<PathElement>>) {
         for member in &self.members {
             let mut path = prefix.clone();
             path.push(member.clone());
@@ -149,25 +146,23 @@ impl FieldSet {
     /// As `fieldsV1`.
     #[must_use]
     pub fn to_value(&self) -> Value {
-        let mut map: Map<_, _> = self.members.iter().map(|member| (member.name(), Value::Object(Map::new()))).collect();
+        let mut map: Map<_, _> =
+            self.members.iter().map(|member| (member.to_fields_v1_key(), Value::Object(Map::new()))).collect();
         for (element, child) in self.children.iter().filter(|(_, child)| !child.is_empty()) {
             let mut below = child.to_value();
             if let (Value::Object(below), true) = (&mut below, self.members.contains(element)) {
                 below.insert(".".into(), Value::Object(Map::new()));
             }
-            map.insert(element.name(), below);
+            map.insert(element.to_fields_v1_key(), below);
         }
         Value::Object(map)
     }
 
-    /// Reads `fieldsV1`.
-    ///
-    /// # Errors
-    /// When a key is none.
+    /// Parses `fieldsV1`; fails on a malformed key.
     pub fn from_value(value: &Value) -> Result<Self, String> {
         let mut set = Self::default();
         for (name, below) in value.as_object().into_iter().flatten() {
-            let Some(element) = (if name == "." { None } else { Element::parse(name)? }) else { continue };
+            let Some(element) = (if name == "." { None } else { PathElement::parse(name)? }) else { continue };
             let child = Self::from_value(below)?;
             let is_leaf = below.as_object().is_none_or(Map::is_empty);
             if is_leaf || below.get(".").is_some() {

@@ -1,11 +1,11 @@
-//! Sets of fields, compared with what upstream's own rules give.
+//! Tests of field sets against the results of upstream's rules.
 
 use serde_json::{Value, json};
 
 use super::*;
 
-fn deployment() -> Shape<'static> {
-    Shape::of_kind("apps/v1", "Deployment")
+fn deployment() -> MergeSchema<'static> {
+    MergeSchema::for_gvk("apps/v1", "Deployment")
 }
 
 fn containers(list: Value) -> Value {
@@ -18,7 +18,7 @@ fn names(value: &Value) -> Vec<&str> {
 }
 
 #[test]
-fn a_set_survives_its_json() {
+fn a_set_round_trips_through_json() {
     let object = json!({"metadata": {"labels": {"a": "b"}, "finalizers": ["x.io/y"]}, "spec": {"replicas": 1,
         "selector": {"matchLabels": {"a": "b"}}, "template": {"spec": {"containers": [
             {"name": "app", "ports": [{"containerPort": 80}], "resources": {}, "args": ["x"]}]}}}});
@@ -40,16 +40,19 @@ fn a_comparison_tells_fields_of_elements_apart() {
     let old = containers(json!([{"name": "a", "image": "x:1"}, {"name": "b", "image": "y:1"}]));
     let new = containers(json!([{"name": "b", "image": "y:2"}, {"name": "c", "image": "z:1"}]));
     let compared = Comparison::between(&old, &new, deployment());
-    let told = |set: &FieldSet| -> Vec<String> {
+    let path_strings = |set: &FieldSet| -> Vec<String> {
         set.paths().iter().map(|path| path.iter().map(ToString::to_string).collect()).collect()
     };
-    let place = |rest: &str| format!(".spec.template.spec.containers{rest}");
-    assert_eq!(told(&compared.modified), [place("[name=\"b\"].image")]);
+    let full_path = |rest: &str| format!(".spec.template.spec.containers{rest}");
+    assert_eq!(path_strings(&compared.modified), [full_path("[name=\"b\"].image")]);
     assert_eq!(
-        told(&compared.removed),
-        [place("[name=\"a\"]"), place("[name=\"a\"].image"), place("[name=\"a\"].name")]
+        path_strings(&compared.removed),
+        [full_path("[name=\"a\"]"), full_path("[name=\"a\"].image"), full_path("[name=\"a\"].name")]
     );
-    assert_eq!(told(&compared.added), [place("[name=\"c\"]"), place("[name=\"c\"].image"), place("[name=\"c\"].name")]);
+    assert_eq!(
+        path_strings(&compared.added),
+        [full_path("[name=\"c\"]"), full_path("[name=\"c\"].image"), full_path("[name=\"c\"].name")]
+    );
 }
 
 #[test]
@@ -62,16 +65,16 @@ fn elements_that_are_not_applied_keep_their_place() {
 }
 
 #[test]
-fn duplicates_of_a_configuration_are_told_with_their_place() {
+fn duplicate_keys_are_reported_with_their_path() {
     let twice = containers(json!([{"name": "a"}, {"name": "a"}]));
-    let told = validate(&twice, deployment()).unwrap_err();
-    assert_eq!(told, ".spec.template.spec.containers: duplicate entries for key [name=\"a\"]");
+    let error = validate(&twice, deployment()).unwrap_err();
+    assert_eq!(error, ".spec.template.spec.containers: duplicate entries for key [name=\"a\"]");
 }
 
 #[test]
 fn what_go_always_writes_is_filled_in() {
     let mut empty = json!({});
-    deployment().fill(&mut empty);
+    deployment().fill_zero_values(&mut empty);
     assert_eq!(
         empty,
         json!({"metadata": {}, "spec": {"selector": null, "strategy": {}, "template": {"metadata": {},
@@ -87,7 +90,7 @@ fn custom_types_bring_their_own_rules() {
     let object = json!({"metadata": {"labels": {"a": "b"}},
         "spec": {"items": [{"id": 7, "x": 1}], "whole": {"a": 1}, "free": {"k": "v"}}});
     let schema = crate::from_value(schema).unwrap();
-    let set = gather(&object, Shape::of_schema(Some(&schema))).to_value();
+    let set = gather(&object, MergeSchema::for_custom_resource(Some(&schema))).to_value();
     assert_eq!(set["f:spec"]["f:items"], json!({"k:{\"id\":7}": {".": {}, "f:id": {}, "f:x": {}}}));
     assert_eq!((&set["f:spec"]["f:whole"], &set["f:spec"]["f:free"]), (&json!({}), &json!({"f:k": {}})));
 }

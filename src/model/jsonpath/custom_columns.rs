@@ -5,10 +5,9 @@ use serde_json::Value;
 use super::{JsonPathError, Template};
 use crate::patch::go_print;
 
-/// Why a specification cannot be used; the words are kubectl's, without `error: `.
+/// A custom-columns error with kubectl's message, without the `error: ` prefix.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ColumnsError {
-    /// Nothing was specified.
     #[error("custom-columns format specified but no custom columns given")]
     Empty,
     /// A column without a colon.
@@ -19,12 +18,12 @@ pub enum ColumnsError {
         "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{{name1.name2}}' or '{{.name1.name2}}'"
     )]
     Path,
-    /// A path that is no JSONPath, or does not fit an object.
+    /// A path that fails to parse or to evaluate.
     #[error(transparent)]
     JsonPath(#[from] JsonPathError),
 }
 
-/// The columns of a table, by path.
+/// The header and JSONPath of each column.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CustomColumns {
     columns: Vec<(String, Template)>,
@@ -32,9 +31,6 @@ pub struct CustomColumns {
 
 impl CustomColumns {
     /// Reads `HEADER:path,…`.
-    ///
-    /// # Errors
-    /// For a column or path of another form.
     pub fn parse(spec: &str) -> Result<Self, ColumnsError> {
         if spec.is_empty() {
             return Err(ColumnsError::Empty);
@@ -44,7 +40,7 @@ impl CustomColumns {
             let (Some(header), Some(path)) = (halves.next(), halves.next()) else {
                 return Err(ColumnsError::Column(part.to_owned()));
             };
-            Ok((header.to_owned(), Template::parse(&relaxed(path)?)?))
+            Ok((header.to_owned(), Template::parse(&relaxed_jsonpath(path)?)?))
         });
         Ok(Self { columns: columns.collect::<Result<_, _>>()? })
     }
@@ -55,9 +51,6 @@ impl CustomColumns {
     }
 
     /// The cells of `object`: several values are joined by commas, none is `<none>`.
-    ///
-    /// # Errors
-    /// When a path does not fit the object.
     pub fn cells(&self, object: &Value) -> Result<Vec<String>, ColumnsError> {
         let cells = self.columns.iter().map(|(_, path)| {
             let found = path.find(object)?;
@@ -71,7 +64,7 @@ impl CustomColumns {
 }
 
 /// The template of a path with or without braces and leading dot: `^\{\.?([^{}]+)\}$|^\.?([^{}]+)$`.
-fn relaxed(path: &str) -> Result<String, ColumnsError> {
+fn relaxed_jsonpath(path: &str) -> Result<String, ColumnsError> {
     if path.is_empty() {
         return Ok(String::new());
     }

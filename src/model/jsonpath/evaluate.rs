@@ -1,4 +1,4 @@
-//! Walking an object along a template.
+//! Evaluation of a JSONPath template against an object.
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -8,11 +8,10 @@ use serde_json::Value;
 use super::{Part, Slice, Step};
 use crate::patch::go_print;
 
-/// What did not fit.
-type Problem = String;
+type ErrorMessage = String;
 type Values<'v> = Vec<Cow<'v, Value>>;
 
-/// What an action asks of the parts around it.
+/// The control flow effect of an action.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Control {
     #[default]
@@ -21,19 +20,19 @@ enum Control {
     End,
 }
 
-/// What each part finds.
-pub(super) fn template(parts: &[Part], object: &Value) -> Result<Vec<Vec<Value>>, Problem> {
-    Ok(block(parts, object, 0)?.0)
+/// Returns the values of each part.
+pub(super) fn template(parts: &[Part], object: &Value) -> Result<Vec<Vec<Value>>, ErrorMessage> {
+    Ok(eval_block(parts, object, 0)?.0)
 }
 
-/// Walks `parts` up to the `{end}` that closes the block, and says at which part that stands.
-fn block(parts: &[Part], current: &Value, depth: usize) -> Result<(Vec<Vec<Value>>, Option<usize>), Problem> {
+/// Evaluates `parts` up to the `{end}` that closes the block, and also returns the index of that `{end}`.
+fn eval_block(parts: &[Part], current: &Value, depth: usize) -> Result<(Vec<Vec<Value>>, Option<usize>), ErrorMessage> {
     let mut found = Vec::new();
     let mut at = 0;
     while let Some(part) = parts.get(at) {
         let (values, control) = match part {
             Part::Text(text) => (vec![Cow::Owned(text.as_str().into())], Control::None),
-            Part::Action(steps) => action(steps, vec![Cow::Borrowed(current)], depth)?,
+            Part::Action(steps) => eval_action(steps, vec![Cow::Borrowed(current)], depth)?,
         };
         match control {
             Control::End => return Ok((found, Some(at))),
@@ -42,13 +41,13 @@ fn block(parts: &[Part], current: &Value, depth: usize) -> Result<(Vec<Vec<Value
                 let rest = &parts[at + 1..];
                 let mut end = None;
                 for value in &values {
-                    let inner = block(rest, value, depth + 1)?;
+                    let inner = eval_block(rest, value, depth + 1)?;
                     found.extend(inner.0);
                     end = inner.1;
                 }
                 // Without values the block is still walked, to find its end.
                 if values.is_empty() {
-                    end = block(rest, &Value::Null, depth + 1)?.1;
+                    end = eval_block(rest, &Value::Null, depth + 1)?.1;
                 }
                 at += end.map_or(0, |end| end + 1);
             }
@@ -58,50 +57,50 @@ fn block(parts: &[Part], current: &Value, depth: usize) -> Result<(Vec<Vec<Value
     Ok((found, None))
 }
 
-fn action<'v>(steps: &'v [Step], from: Values<'v>, depth: usize) -> Result<(Values<'v>, Control), Problem> {
+fn eval_action<'v>(steps: &'v [Step], from: Values<'v>, depth: usize) -> Result<(Values<'v>, Control), ErrorMessage> {
     let (mut values, mut control) = (from, Control::None);
     for step in steps {
         match step {
-            Step::Word(word) if word == "range" => control = Control::Range,
-            Step::Word(word) if word == "end" && depth > 0 => control = Control::End,
-            Step::Word(word) if word == "end" => return Err("not in range, nothing to end".into()),
-            Step::Word(word) => return Err(format!("unrecognized identifier {word}")),
-            _ => values = self::step(step, values)?,
+            Step::Identifier(word) if word == "range" => control = Control::Range,
+            Step::Identifier(word) if word == "end" && depth > 0 => control = Control::End,
+            Step::Identifier(word) if word == "end" => return Err("not in range, nothing to end".into()),
+            Step::Identifier(word) => return Err(format!("unrecognized identifier {word}")),
+            _ => values = self::eval_step(step, values)?,
         }
     }
     Ok((values, control))
 }
 
-fn walk<'v>(steps: &'v [Step], from: Values<'v>) -> Result<Values<'v>, Problem> {
-    Ok(action(steps, from, 0)?.0)
+fn walk<'v>(steps: &'v [Step], from: Values<'v>) -> Result<Values<'v>, ErrorMessage> {
+    Ok(eval_action(steps, from, 0)?.0)
 }
 
-fn step<'v>(step: &'v Step, from: Values<'v>) -> Result<Values<'v>, Problem> {
+fn eval_step<'v>(step: &'v Step, from: Values<'v>) -> Result<Values<'v>, ErrorMessage> {
     match step {
         Step::Text(text) => Ok(vec![Cow::Owned(text.as_str().into())]),
         Step::Literal(value) => Ok(from.iter().map(|_| Cow::Borrowed(value)).collect()),
         Step::Field(name) => Ok(from.into_iter().filter_map(|value| field(value, name)).collect()),
         Step::Wildcard => Ok(from.into_iter().flat_map(children).collect()),
         Step::Recursive => Ok(from.into_iter().flat_map(descendants).collect()),
-        Step::Slice(slice) => each(from, |value| elements(value, *slice)),
+        Step::Slice(slice) => try_flat_map(from, |value| slice_array(value, *slice)),
         Step::Union(parts) => {
             let found: Result<Vec<_>, _> = parts.iter().map(|steps| walk(steps, from.clone())).collect();
             Ok(found?.into_iter().flatten().collect())
         }
         Step::Filter(left, operator, right) => {
-            each(from, |list| filtered(list, |value| holds(value, left, operator, right)))
+            try_flat_map(from, |list| filter_array(list, |value| eval_comparison(value, left, operator, right)))
         }
-        Step::Exists(steps) => each(from, |list| {
-            filtered(list, |value| Ok(walk(steps, vec![Cow::Borrowed(value)]).is_ok_and(|found| !found.is_empty())))
+        Step::Exists(steps) => try_flat_map(from, |list| {
+            filter_array(list, |value| Ok(walk(steps, vec![Cow::Borrowed(value)]).is_ok_and(|found| !found.is_empty())))
         }),
-        Step::Word(word) => Err(format!("unrecognized identifier {word}")),
+        Step::Identifier(word) => Err(format!("unrecognized identifier {word}")),
     }
 }
 
-fn each<'v>(
+fn try_flat_map<'v>(
     from: Values<'v>,
-    mut find: impl FnMut(Cow<'v, Value>) -> Result<Values<'v>, Problem>,
-) -> Result<Values<'v>, Problem> {
+    mut find: impl FnMut(Cow<'v, Value>) -> Result<Values<'v>, ErrorMessage>,
+) -> Result<Values<'v>, ErrorMessage> {
     let mut found = Vec::new();
     for value in from {
         found.extend(find(value)?);
@@ -116,7 +115,7 @@ fn field<'v>(value: Cow<'v, Value>, name: &str) -> Option<Cow<'v, Value>> {
     }
 }
 
-/// What a value holds; a text holds its bytes.
+/// The children of a string are its bytes.
 fn children(value: Cow<'_, Value>) -> Values<'_> {
     match value {
         Cow::Borrowed(Value::Array(items)) => items.iter().map(Cow::Borrowed).collect(),
@@ -133,7 +132,7 @@ fn bytes<'v>(text: &str) -> Values<'v> {
     text.bytes().map(|byte| Cow::Owned(byte.into())).collect()
 }
 
-/// The value and everything below it that holds something.
+/// The value and its descendants, except those without children.
 fn descendants(value: Cow<'_, Value>) -> Values<'_> {
     let inside = children(value.clone());
     if inside.is_empty() {
@@ -143,7 +142,7 @@ fn descendants(value: Cow<'_, Value>) -> Values<'_> {
     std::iter::once(value).chain(below).collect()
 }
 
-fn elements(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, Problem> {
+fn slice_array(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, ErrorMessage> {
     let length = match value.as_ref() {
         Value::Null => return Ok(Vec::new()),
         Value::Array(items) => i64::try_from(items.len()).unwrap_or(i64::MAX),
@@ -154,11 +153,11 @@ fn elements(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, Problem> 
     let to = slice.to.unwrap_or(length);
     let to = if to < 0 || to == 0 && slice.is_index { to + length } else { to };
     let step = slice.step.unwrap_or(1);
-    let outside = |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
+    let out_of_bounds = |index: i64| Err(format!("array index out of bounds: index {index}, length {length}"));
     match () {
         () if from == to => Ok(Vec::new()),
-        () if !(0..length).contains(&from) => outside(from),
-        () if !(0..=length).contains(&to) => outside(to - 1),
+        () if !(0..length).contains(&from) => out_of_bounds(from),
+        () if !(0..=length).contains(&to) => out_of_bounds(to - 1),
         () if from > to => Err(format!("starting index {from} is greater than ending index {to}")),
         () if step <= 0 => Err("step must be > 0".into()),
         () => {
@@ -169,10 +168,10 @@ fn elements(value: Cow<'_, Value>, slice: Slice) -> Result<Values<'_>, Problem> 
     }
 }
 
-fn filtered(
+fn filter_array(
     list: Cow<'_, Value>,
-    mut passes: impl FnMut(&Value) -> Result<bool, Problem>,
-) -> Result<Values<'_>, Problem> {
+    mut passes: impl FnMut(&Value) -> Result<bool, ErrorMessage>,
+) -> Result<Values<'_>, ErrorMessage> {
     if !list.is_array() {
         return Err(format!("{} is not array or slice and cannot be filtered", go_print(&list)));
     }
@@ -185,8 +184,8 @@ fn filtered(
     Ok(kept)
 }
 
-fn holds(value: &Value, left: &[Step], operator: &str, right: &[Step]) -> Result<bool, Problem> {
-    let side = |steps| -> Result<Option<Value>, Problem> {
+fn eval_comparison(value: &Value, left: &[Step], operator: &str, right: &[Step]) -> Result<bool, ErrorMessage> {
+    let side = |steps| -> Result<Option<Value>, ErrorMessage> {
         let mut found = walk(steps, vec![Cow::Borrowed(value)])?;
         if found.len() > 1 {
             return Err("can only compare one element at a time".into());
@@ -210,8 +209,8 @@ fn holds(value: &Value, left: &[Step], operator: &str, right: &[Step]) -> Result
     })
 }
 
-/// Go's template comparison: both sides of one basic type; truth values have no order.
-fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, Problem> {
+/// Go's template comparison: both sides must have the same basic type, and booleans are unordered.
+fn compare(left: &Value, right: &Value, is_ordered: bool) -> Result<Ordering, ErrorMessage> {
     let mixed = || Err("incompatible types for comparison".to_owned());
     match (left, right) {
         (Value::String(left), Value::String(right)) => Ok(left.cmp(right)),

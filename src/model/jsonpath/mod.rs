@@ -14,26 +14,18 @@ use serde_json::Value;
 use crate::json_text;
 use crate::yaml::general_number_text;
 
-/// Why a template cannot be used; the words are kubectl's, without `error: `.
+/// A JSONPath error with kubectl's message, without the `error: ` prefix.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum JsonPathError {
-    /// The text is no template.
     #[error("error parsing jsonpath {template}, {problem}")]
-    Parse {
-        /// The text.
-        template: String,
-        /// What is wrong with it.
-        problem: String,
-    },
-    /// The template does not fit the object.
+    Parse { template: String, problem: String },
+    /// Evaluation against the object failed.
     #[error(
         "error executing jsonpath {template:?}: Error executing template: {problem}. Printing more information for \
          debugging the template:\n\ttemplate was:\n\t\t{template}\n\tobject given to jsonpath engine was:\n\t\t{object}\n\n"
     )]
     Execute {
-        /// The template.
         template: String,
-        /// What did not fit.
         problem: String,
         /// The object, as Go prints it.
         object: String,
@@ -47,19 +39,19 @@ pub struct Template {
     parts: Vec<Part>,
 }
 
-/// What a template consists of: text as it is, and actions in braces.
+/// Literal text, or an action in braces.
 #[derive(Clone, Debug, PartialEq)]
 enum Part {
     Text(String),
     Action(Vec<Step>),
 }
 
-/// One step of an action; each takes the values that the one before left.
+/// One step of an action; its input is the output of the previous step.
 #[derive(Clone, Debug, PartialEq)]
 enum Step {
-    /// A quoted text.
+    /// A string literal.
     Text(String),
-    /// A number or truth value.
+    /// A number or boolean.
     Literal(Value),
     /// `.name`
     Field(String),
@@ -75,11 +67,11 @@ enum Step {
     Filter(Vec<Step>, String, Vec<Step>),
     /// `[?(left)]`
     Exists(Vec<Step>),
-    /// `range`, `end`, or a mistake.
-    Word(String),
+    /// `range`, `end`, or an unknown identifier, which fails at evaluation.
+    Identifier(String),
 }
 
-/// The numbers of a slice, as far as they were given.
+/// The bounds of a slice; `None` where omitted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Slice {
     from: Option<i64>,
@@ -90,10 +82,7 @@ struct Slice {
 }
 
 impl Template {
-    /// Reads what stands behind `-o jsonpath=`.
-    ///
-    /// # Errors
-    /// [`JsonPathError::Parse`]
+    /// Parses the argument of `-o jsonpath=`.
     pub fn parse(text: &str) -> Result<Self, JsonPathError> {
         match parse::template(text) {
             Ok(parts) => Ok(Self { text: text.to_owned(), parts }),
@@ -101,28 +90,19 @@ impl Template {
         }
     }
 
-    /// The text that the template makes of `object`.
-    ///
-    /// # Errors
-    /// [`JsonPathError::Execute`]
+    /// Renders the template for `object`.
     pub fn print(&self, object: &Value) -> Result<String, JsonPathError> {
         let results = self.find(object)?;
-        let printed = results.iter().map(|values| values.iter().map(text_of).collect::<Vec<_>>().join(" "));
+        let printed = results.iter().map(|values| values.iter().map(format_value).collect::<Vec<_>>().join(" "));
         Ok(printed.collect())
     }
 
-    /// The same as `-o jsonpath-as-json`: a JSON array for each part.
-    ///
-    /// # Errors
-    /// [`JsonPathError::Execute`]
+    /// Renders like `-o jsonpath-as-json`: a JSON array for each part.
     pub fn print_json(&self, object: &Value) -> Result<String, JsonPathError> {
         Ok(self.find(object)?.into_iter().map(|values| json_text::pretty(&Value::Array(values))).collect())
     }
 
     /// The values that each part of the template finds in `object`.
-    ///
-    /// # Errors
-    /// [`JsonPathError::Execute`]
     pub fn find(&self, object: &Value) -> Result<Vec<Vec<Value>>, JsonPathError> {
         let found = evaluate::template(&self.parts, object);
         found.map_err(|problem| JsonPathError::Execute {
@@ -133,9 +113,9 @@ impl Template {
     }
 }
 
-/// A value as a template prints it: texts bare, maps and lists as compact JSON.
+/// Strings are printed unquoted, maps and lists as compact JSON.
 #[must_use]
-pub fn text_of(value: &Value) -> String {
+pub fn format_value(value: &Value) -> String {
     match value {
         Value::Null => "null".into(),
         Value::String(text) => text.clone(),

@@ -1,21 +1,20 @@
-//! From text to template.
+//! The JSONPath template parser.
 
 use serde_json::{Number, Value};
 
 use super::{Part, Slice, Step};
 
-/// What is wrong with a template.
-type Problem = String;
+type ErrorMessage = String;
 
-pub(super) fn template(text: &str) -> Result<Vec<Part>, Problem> {
+pub(super) fn template(text: &str) -> Result<Vec<Part>, ErrorMessage> {
     let mut parts = Vec::new();
     let mut rest = text;
     while let Some(open) = rest.find('{') {
         if open > 0 {
             parts.push(Part::Text(rest[..open].to_owned()));
         }
-        let mut action = Action { rest: &rest[open + 1..], steps: Vec::new() };
-        action.steps()?;
+        let mut action = ActionParser { rest: &rest[open + 1..], steps: Vec::new() };
+        action.parse_steps()?;
         parts.push(Part::Action(action.steps));
         rest = action.rest;
     }
@@ -25,23 +24,23 @@ pub(super) fn template(text: &str) -> Result<Vec<Part>, Problem> {
     Ok(parts)
 }
 
-/// The steps of a text that stands for itself, as between the braces of a template.
-fn inner(text: &str) -> Result<Vec<Step>, Problem> {
+/// Parses an expression given without its braces.
+fn parse_action(text: &str) -> Result<Vec<Step>, ErrorMessage> {
     let closed = format!("{text}}}");
-    let mut action = Action { rest: &closed, steps: Vec::new() };
-    action.steps()?;
+    let mut action = ActionParser { rest: &closed, steps: Vec::new() };
+    action.parse_steps()?;
     Ok(action.steps)
 }
 
-/// An action being read; `rest` starts behind what was read.
-struct Action<'t> {
+/// `rest` is the remaining input.
+struct ActionParser<'t> {
     rest: &'t str,
     steps: Vec<Step>,
 }
 
-impl<'t> Action<'t> {
+impl<'t> ActionParser<'t> {
     /// Reads up to and including the closing brace.
-    fn steps(&mut self) -> Result<(), Problem> {
+    fn parse_steps(&mut self) -> Result<(), ErrorMessage> {
         loop {
             if let Some(after) = self.rest.strip_prefix('}') {
                 self.rest = after;
@@ -61,71 +60,71 @@ impl<'t> Action<'t> {
         }
     }
 
-    fn step(&mut self) -> Result<(), Problem> {
-        let Some(letter) = self.rest.chars().next().filter(|letter| !matches!(letter, '\r' | '\n')) else {
+    fn step(&mut self) -> Result<(), ErrorMessage> {
+        let Some(ch) = self.rest.chars().next().filter(|ch| !matches!(ch, '\r' | '\n')) else {
             return Err("unclosed action".into());
         };
-        let after = &self.rest[letter.len_utf8()..];
-        match letter {
+        let after = &self.rest[ch.len_utf8()..];
+        match ch {
             ' ' | '@' | '$' => self.rest = after,
             '[' => {
                 self.rest = after;
                 self.brackets()?;
             }
-            '"' | '\'' => self.quoted(letter)?,
+            '"' | '\'' => self.quoted(ch)?,
             '.' => {
                 self.rest = after;
                 self.field();
             }
             '+' | '-' => self.number()?,
-            _ if letter.is_numeric() => self.number()?,
-            _ if letter.is_alphabetic() || letter == '_' => self.word(),
-            _ => return Err(format!("unrecognized character in action: U+{:04X} '{letter}'", u32::from(letter))),
+            _ if ch.is_numeric() => self.number()?,
+            _ if ch.is_alphabetic() || ch == '_' => self.identifier(),
+            _ => return Err(format!("unrecognized character in action: U+{:04X} '{ch}'", u32::from(ch))),
         }
         Ok(())
     }
 
-    /// Cuts `length` bytes off.
+    /// Consumes `length` bytes.
     fn take(&mut self, length: usize) -> &'t str {
         let (taken, rest) = self.rest.split_at(length);
         self.rest = rest;
         taken
     }
 
-    fn word(&mut self) {
-        let word = self.take(self.rest.find(is_terminator).unwrap_or(self.rest.len()));
-        self.steps.push(match word {
-            "true" | "false" => Step::Literal((word == "true").into()),
-            _ => Step::Word(word.to_owned()),
+    fn identifier(&mut self) {
+        let identifier = self.take(self.rest.find(is_terminator).unwrap_or(self.rest.len()));
+        self.steps.push(match identifier {
+            "true" | "false" => Step::Literal((identifier == "true").into()),
+            _ => Step::Identifier(identifier.to_owned()),
         });
     }
 
-    fn recursive(&mut self) -> Result<(), Problem> {
+    fn recursive(&mut self) -> Result<(), ErrorMessage> {
         if self.steps.last() == Some(&Step::Recursive) {
             return Err("invalid multiple recursive descent".into());
         }
         self.steps.push(Step::Recursive);
-        if self.rest.starts_with(|letter: char| letter.is_alphanumeric() || letter == '_') {
+        if self.rest.starts_with(|ch: char| ch.is_alphanumeric() || ch == '_') {
             self.field();
         }
         Ok(())
     }
 
-    /// The name up to a terminator that no backslash protects.
+    /// Parses a field name up to the first unescaped terminator.
     fn field(&mut self) {
         let mut escaped = false;
-        let end = self.rest.find(|letter| {
-            let stops = !escaped && is_terminator(letter);
-            escaped = !escaped && letter == '\\';
+        let end = self.rest.find(|ch| {
+            let stops = !escaped && is_terminator(ch);
+            escaped = !escaped && ch == '\\';
             stops
         });
         let name = self.take(end.unwrap_or(self.rest.len()));
         self.steps.push(if name == "*" { Step::Wildcard } else { Step::Field(name.replace('\\', "")) });
     }
 
-    fn number(&mut self) -> Result<(), Problem> {
+    fn number(&mut self) -> Result<(), ErrorMessage> {
         let sign = usize::from(self.rest.starts_with(['+', '-']));
-        let digits = self.rest[sign..].find(|letter: char| letter != '.' && !letter.is_numeric());
+        let digits = self.rest[sign..].find(|ch: char| ch != '.' && !ch.is_numeric());
         let text = self.take(digits.map_or(self.rest.len(), |digits| sign + digits));
         let plain = text.strip_prefix('+').unwrap_or(text);
         let float = || plain.parse().ok().and_then(Number::from_f64).map(Value::Number);
@@ -134,11 +133,11 @@ impl<'t> Action<'t> {
         Ok(())
     }
 
-    fn quoted(&mut self, quote: char) -> Result<(), Problem> {
-        let mut before = quote;
-        let end = self.rest.char_indices().skip(1).take_while(|(_, letter)| *letter != '\n').find(|&(_, letter)| {
-            let ends = letter == quote && before != '\\';
-            before = letter;
+    fn quoted(&mut self, quote: char) -> Result<(), ErrorMessage> {
+        let mut previous = quote;
+        let end = self.rest.char_indices().skip(1).take_while(|(_, ch)| *ch != '\n').find(|&(_, ch)| {
+            let ends = ch == quote && previous != '\\';
+            previous = ch;
             ends
         });
         let Some((end, _)) = end else { return Err("unterminated quoted string".into()) };
@@ -148,58 +147,60 @@ impl<'t> Action<'t> {
         Ok(())
     }
 
-    fn brackets(&mut self) -> Result<(), Problem> {
+    fn brackets(&mut self) -> Result<(), ErrorMessage> {
         let end = self.rest.find([']', '\n']).filter(|&end| self.rest[end..].starts_with(']'));
         let text = self.take(end.ok_or("unterminated array")?);
         self.rest = &self.rest[1..];
         let parts: Vec<&str> = text.split(',').collect();
         if parts.len() > 1 {
-            let union = parts.iter().map(|part| inner(&format!("[{}]", part.trim_matches(' '))));
+            let union = parts.iter().map(|part| parse_action(&format!("[{}]", part.trim_matches(' '))));
             self.steps.push(Step::Union(union.collect::<Result<_, _>>()?));
         } else if let Some(name) = text.strip_prefix('\'').and_then(|name| name.strip_suffix('\'')) {
-            self.steps.extend(inner(&format!(".{name}"))?);
+            self.steps.extend(parse_action(&format!(".{name}"))?);
         } else {
             self.steps.push(Step::Slice(slice(if text == "*" { ":" } else { text })?));
         }
         Ok(())
     }
 
-    fn filter(&mut self) -> Result<(), Problem> {
+    fn filter(&mut self) -> Result<(), ErrorMessage> {
         let end = filter_end(self.rest).ok_or("unterminated filter")?;
         let text = self.take(end);
         self.rest = self.rest[1..].strip_prefix(']').ok_or("unclosed array expect ]")?;
-        let is_operator = |letter| matches!(letter, '!' | '<' | '>' | '=');
+        let is_operator = |ch| matches!(ch, '!' | '<' | '>' | '=');
         let operator = text.find(is_operator).filter(|&at| at > 0);
         let split = operator.and_then(|at| {
-            let length = text[at..].find(|letter| !is_operator(letter))?;
+            let length = text[at..].find(|ch| !is_operator(ch))?;
             Some((&text[..at], &text[at..at + length], &text[at + length..]))
         });
         self.steps.push(match split {
-            Some((left, operator, right)) => Step::Filter(inner(left)?, operator.to_owned(), inner(right)?),
-            None => Step::Exists(inner(text)?),
+            Some((left, operator, right)) => {
+                Step::Filter(parse_action(left)?, operator.to_owned(), parse_action(right)?)
+            }
+            None => Step::Exists(parse_action(text)?),
         });
         Ok(())
     }
 }
 
-/// Where the parenthesis of a filter closes; inside the first pair of quotes it does not.
+/// The offset of a filter's closing parenthesis, ignoring any inside the first quoted string.
 fn filter_end(text: &str) -> Option<usize> {
-    let (mut opened, mut closed, mut before) = (None, false, ' ');
-    for (at, letter) in text.char_indices() {
-        match (letter, opened) {
+    let (mut opened, mut closed, mut previous) = (None, false, ' ');
+    for (at, ch) in text.char_indices() {
+        match (ch, opened) {
             ('\n', _) => return None,
-            ('"' | '\'', None) => opened = Some(letter),
-            ('"' | '\'', Some(quote)) => closed = closed || letter == quote && before != '\\',
+            ('"' | '\'', None) => opened = Some(ch),
+            ('"' | '\'', Some(quote)) => closed = closed || ch == quote && previous != '\\',
             (')', opened) if opened.is_some() == closed => return Some(at),
             _ => {}
         }
-        before = letter;
+        previous = ch;
     }
     None
 }
 
-/// `from:to:step`, each part a number or nothing.
-fn slice(text: &str) -> Result<Slice, Problem> {
+/// Parses `from:to:step`; each part is optional.
+fn slice(text: &str) -> Result<Slice, ErrorMessage> {
     let parts: Vec<&str> = text.split(':').collect();
     let is_number = |part: &&str| part.strip_prefix('-').unwrap_or(part).bytes().all(|byte| byte.is_ascii_digit());
     if parts.len() > 3 || !parts.iter().all(is_number) {
@@ -215,38 +216,38 @@ fn slice(text: &str) -> Result<Slice, Problem> {
     Ok(Slice { from, to, is_index, step: number(2)? })
 }
 
-fn is_terminator(letter: char) -> bool {
-    matches!(letter, ' ' | '\t' | '\r' | '\n' | '.' | ',' | '[' | ']' | '$' | '@' | '{' | '}')
+fn is_terminator(ch: char) -> bool {
+    matches!(ch, ' ' | '\t' | '\r' | '\n' | '.' | ',' | '[' | ']' | '$' | '@' | '{' | '}')
 }
 
 /// The escapes of Go's `strconv.UnquoteChar`.
 fn unquote(text: &str) -> Option<String> {
     let mut plain = String::with_capacity(text.len());
-    let mut letters = text.chars();
-    while let Some(letter) = letters.next() {
-        let letter = if letter == '\\' {
-            letters.next()?
+    let mut chars = text.chars();
+    while let Some(ch) = chars.next() {
+        let ch = if ch == '\\' {
+            chars.next()?
         } else {
-            plain.push(letter);
+            plain.push(ch);
             continue;
         };
-        let (digits, radix) = match letter {
+        let (digits, radix) = match ch {
             'x' => (2, 16),
             'u' => (4, 16),
             'U' => (8, 16),
             _ => {
-                plain.push(plain_escape(letter)?);
+                plain.push(simple_escape(ch)?);
                 continue;
             }
         };
-        let code: String = letters.by_ref().take(digits).collect();
+        let code: String = chars.by_ref().take(digits).collect();
         plain.push(char::from_u32(u32::from_str_radix(&code, radix).ok()?)?);
     }
     Some(plain)
 }
 
-const fn plain_escape(letter: char) -> Option<char> {
-    Some(match letter {
+const fn simple_escape(ch: char) -> Option<char> {
+    Some(match ch {
         'a' => '\u{7}',
         'b' => '\u{8}',
         'f' => '\u{c}',
@@ -254,7 +255,7 @@ const fn plain_escape(letter: char) -> Option<char> {
         'r' => '\r',
         't' => '\t',
         'v' => '\u{b}',
-        '\\' | '\'' | '"' => letter,
+        '\\' | '\'' | '"' => ch,
         _ => return None,
     })
 }

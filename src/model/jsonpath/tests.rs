@@ -1,4 +1,4 @@
-//! What jsonpath reads and writes, case by case.
+//! Tests of JSONPath templates and custom columns.
 
 use proptest::prelude::*;
 use serde_json::json;
@@ -18,14 +18,14 @@ fn object() -> Value {
     })
 }
 
-/// The text, or the problem without the object that follows it.
-fn shown(template: &str) -> String {
+/// The output, or the error message without the object dump.
+fn render(template: &str) -> String {
     match Template::parse(template).and_then(|parsed| parsed.print(&object())) {
         Ok(text) => text,
         Err(error) => {
             let error = error.to_string();
-            let words = error.split(". Printing more").next().unwrap_or_default();
-            words
+            let message = error.split(". Printing more").next().unwrap_or_default();
+            message
                 .rsplit("template: ")
                 .next()
                 .unwrap_or_default()
@@ -65,14 +65,14 @@ fn templates_print_what_kubectl_prints() {
         ("{.data...name}", "a b c"),
         (".kind", ".kind"),
     ] {
-        assert_eq!(shown(template), text, "{template}");
+        assert_eq!(render(template), text, "{template}");
     }
-    assert_eq!(shown("{..name}"), "a b c x");
+    assert_eq!(render("{..name}"), "a b c x");
 }
 
 #[test]
-fn problems_are_told_as_kubectl_tells_them() {
-    for (template, problem) in [
+fn errors_match_kubectl() {
+    for (template, expected) in [
         ("{.data.s", "unclosed action"),
         ("{.data.list[}", "unterminated array"),
         ("{.data.list[x]}", "invalid array index x"),
@@ -88,7 +88,7 @@ fn problems_are_told_as_kubectl_tells_them() {
         ("{.data.list[?(@.v>1)].name}", "incompatible types for comparison"),
         ("{.data.list[?(@.name==b)].v}", "unrecognized identifier b"),
     ] {
-        assert_eq!(shown(template), problem, "{template}");
+        assert_eq!(render(template), expected, "{template}");
     }
     let error = Template::parse("{foo}").unwrap().print(&json!({"a": [1, null]})).unwrap_err().to_string();
     assert_eq!(
@@ -103,10 +103,10 @@ fn columns_show_values_or_none() {
         CustomColumns::parse("NAME:.metadata.name,ALL:{.data.list[*].name},NOPE:data.nope,M:.data.m").unwrap();
     assert_eq!(columns.headers().collect::<Vec<_>>(), ["NAME", "ALL", "NOPE", "M"]);
     assert_eq!(columns.cells(&object()).unwrap(), ["x", "a,b,c", "<none>", "map[k:v<>& l:[1 a map[b:<nil>]]]"]);
-    let refused = |spec| CustomColumns::parse(spec).unwrap_err().to_string();
-    assert_eq!(refused(""), "custom-columns format specified but no custom columns given");
-    assert_eq!(refused("A:.x,B"), "unexpected custom-columns spec: B, expected <header>:<json-path-expr>");
-    assert!(refused("A:{.x").starts_with("unexpected path string, expected a 'name1.name2'"));
+    let parse_error = |spec| CustomColumns::parse(spec).unwrap_err().to_string();
+    assert_eq!(parse_error(""), "custom-columns format specified but no custom columns given");
+    assert_eq!(parse_error("A:.x,B"), "unexpected custom-columns spec: B, expected <header>:<json-path-expr>");
+    assert!(parse_error("A:{.x").starts_with("unexpected path string, expected a 'name1.name2'"));
 }
 
 proptest! {

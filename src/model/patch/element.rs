@@ -1,19 +1,18 @@
-//! Elements of lists that merge: matched by key, sorted by the order that a patch or the live object has.
+//! Matching and ordering of list elements by merge key, for strategic merge patches.
 
 use serde_json::Value;
 
 use super::{PatchError, go_print};
 
-/// Marks a map that stands for a deed and not for data.
+/// The key that marks a map as a directive rather than data.
 pub(super) const DIRECTIVE: &str = "$patch";
 
-/// How elements are told apart: by the value of a key, or by themselves.
+/// The field that identifies list elements; `None` if they are identified by their whole value.
 #[derive(Clone, Copy)]
-pub(super) struct Identity(pub(super) Option<&'static str>);
+pub(super) struct MergeKey(pub(super) Option<&'static str>);
 
-impl Identity {
-    /// What tells `element` from others.
-    pub(super) fn of(self, element: &Value) -> Result<&Value, PatchError> {
+impl MergeKey {
+    pub(super) fn value_of(self, element: &Value) -> Result<&Value, PatchError> {
         let Some(key) = self.0 else { return Ok(element) };
         match element {
             Value::Object(map) => {
@@ -23,11 +22,11 @@ impl Identity {
         }
     }
 
-    /// Where in `list` the element with the identity of `element` stands.
+    /// The index of the item in `list` that has the same key as `element`.
     pub(super) fn position(self, list: &[Value], element: &Value) -> Result<Option<usize>, PatchError> {
-        let wanted = self.of(element)?;
+        let wanted = self.value_of(element)?;
         for (index, other) in list.iter().enumerate() {
-            if self.of(other)? == wanted {
+            if self.value_of(other)? == wanted {
                 return Ok(Some(index));
             }
         }
@@ -47,32 +46,32 @@ impl Identity {
 
     /// Sorts `merged`: elements named in `wanted` follow it, the others follow `live`, and the two are interleaved so that
     /// an element of the live object stays in front of one that it preceded there.
-    pub(super) fn arranged(
+    pub(super) fn normalize_order(
         self,
         merged: Vec<Value>,
         wanted: &[Value],
         live: &[Value],
     ) -> Result<Vec<Value>, PatchError> {
-        let (mut ours, mut others) = (Vec::new(), Vec::new());
+        let (mut patch_items, mut live_only) = (Vec::new(), Vec::new());
         for element in merged {
             let named = self.position(wanted, &element)?.is_some();
-            if named { ours.push(element) } else { others.push(element) }
+            if named { patch_items.push(element) } else { live_only.push(element) }
         }
-        let mut ours = self.sorted(ours, wanted)?.into_iter().peekable();
-        let mut others = self.sorted(others, live)?.into_iter().peekable();
+        let mut patch_items = self.sorted(patch_items, wanted)?.into_iter().peekable();
+        let mut live_only = self.sorted(live_only, live)?.into_iter().peekable();
         let mut arranged = Vec::new();
-        while let (Some(other), Some(our)) = (others.peek(), ours.peek()) {
-            let places = (self.position(live, other)?, self.position(live, our)?);
-            let other_first = matches!(places, (Some(other), Some(our)) if other < our);
-            arranged.extend(if other_first { others.next() } else { ours.next() });
+        while let (Some(other), Some(our)) = (live_only.peek(), patch_items.peek()) {
+            let positions = (self.position(live, other)?, self.position(live, our)?);
+            let other_first = matches!(positions, (Some(other), Some(our)) if other < our);
+            arranged.extend(if other_first { live_only.next() } else { patch_items.next() });
         }
-        arranged.extend(ours);
-        arranged.extend(others);
+        arranged.extend(patch_items);
+        arranged.extend(live_only);
         Ok(arranged)
     }
 }
 
-/// Whether all elements of the lists are maps; anything but one type throughout is refused.
+/// Whether all elements are maps. Fails on mixed types and on nested lists.
 pub(super) fn are_maps(lists: [&[Value]; 2]) -> Result<bool, PatchError> {
     let mut types = lists.into_iter().flatten().map(go_type);
     let Some(first) = types.next() else { return Ok(false) };
@@ -80,13 +79,13 @@ pub(super) fn are_maps(lists: [&[Value]; 2]) -> Result<bool, PatchError> {
         return Err(PatchError::ListOfLists);
     }
     if types.any(|other| other != first) {
-        let shown: Vec<_> = lists.iter().map(|list| go_print(&Value::Array(list.to_vec()))).collect();
-        return Err(PatchError::MixedList(format!("[{}]", shown.join(" "))));
+        let printed: Vec<_> = lists.iter().map(|list| go_print(&Value::Array(list.to_vec()))).collect();
+        return Err(PatchError::MixedList(format!("[{}]", printed.join(" "))));
     }
     Ok(first == "map[string]interface {}")
 }
 
-/// Whether an element says that its like is to go.
+/// Whether the element has `$patch: delete`.
 pub(super) fn is_deletion(element: &Value) -> bool {
     element.get(DIRECTIVE).is_some_and(|directive| directive == "delete")
 }

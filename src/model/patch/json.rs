@@ -5,30 +5,30 @@ use serde_json::Value;
 
 use super::PatchError;
 
-/// `object` after all operations of `patch`, or the first refusal.
+/// Applies the operations in order, stopping at the first failure.
 ///
 /// # Errors
-/// When `patch` is no list of operations, or one does not apply: in the words of evanphx/json-patch, which the API server
-/// puts among the causes of its `the server rejected our request due to an error in our request`.
+/// If `patch` is not a list of operations or one fails. The message is that of evanphx/json-patch, which the API server lists
+/// as a cause of `the server rejected our request due to an error in our request`.
 pub fn apply(object: &Value, patch: &Value) -> Result<Value, PatchError> {
     let patch: Patch =
         serde_json::from_value(patch.clone()).map_err(|error| PatchError::Operation(error.to_string()))?;
     let mut patched = object.clone();
     for operation in patch.0 {
-        let operation = as_meant(operation, &patched);
+        let operation = replace_as_add(operation, &patched);
         if let Err(error) = json_patch::patch(&mut patched, std::slice::from_ref(&operation)) {
-            return Err(PatchError::Operation(refuse(&operation, &error.kind)));
+            return Err(PatchError::Operation(error_message(&operation, &error.kind)));
         }
     }
     Ok(patched)
 }
 
-/// To replace a field that is not there is to add it. Source: evanphx/json-patch, `partialDoc.get`, which misses nothing.
-fn as_meant(operation: PatchOperation, object: &Value) -> PatchOperation {
+/// Replacing a missing field of an object adds it. Source: evanphx/json-patch, where `partialDoc.get` never fails.
+fn replace_as_add(operation: PatchOperation, object: &Value) -> PatchOperation {
     match operation {
         PatchOperation::Replace(ReplaceOperation { path, value }) => {
-            let holder = path.as_str().rsplit_once('/').and_then(|(holder, _)| object.pointer(holder));
-            if holder.is_some_and(Value::is_object) {
+            let parent = path.as_str().rsplit_once('/').and_then(|(parent, _)| object.pointer(parent));
+            if parent.is_some_and(Value::is_object) {
                 PatchOperation::Add(AddOperation { path, value })
             } else {
                 PatchOperation::Replace(ReplaceOperation { path, value })
@@ -38,7 +38,7 @@ fn as_meant(operation: PatchOperation, object: &Value) -> PatchOperation {
     }
 }
 
-fn refuse(operation: &PatchOperation, kind: &PatchErrorKind) -> String {
+fn error_message(operation: &PatchOperation, kind: &PatchErrorKind) -> String {
     let path = operation.path();
     let key = path.as_str().rsplit('/').next().unwrap_or_default();
     match operation {

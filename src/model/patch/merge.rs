@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-/// `object` with `patch` merged in; a null takes a field away.
+/// Merges `patch` into `object`; a null deletes a field.
 #[must_use]
 pub fn apply(object: &Value, patch: &Value) -> Value {
     let mut merged = object.clone();
@@ -25,8 +25,8 @@ pub fn two_way(original: &Value, modified: &Value) -> Value {
 pub fn three_way(original: &Value, modified: &Value, current: &Value) -> Value {
     let map = |value: &Value| value.as_object().cloned().unwrap_or_default();
     let (original, modified, current) = (map(original), map(modified), map(current));
-    let added = keep(two_way_maps(&current, &modified), false);
-    let removed = keep(two_way_maps(&original, &modified), true);
+    let added = filter_nulls(two_way_maps(&current, &modified), false);
+    let removed = filter_nulls(two_way_maps(&original, &modified), true);
     let mut patch = Value::Object(removed);
     overlay(&mut patch, Value::Object(added));
     patch
@@ -57,27 +57,27 @@ fn deletions(original: &Map<String, Value>, modified: &Map<String, Value>) -> Ve
     original.keys().filter(|key| !modified.contains_key(*key)).map(|key| (key.clone(), Value::Null)).collect()
 }
 
-/// The nulls of a patch, or everything but the nulls.
-fn keep(patch: Map<String, Value>, nulls: bool) -> Map<String, Value> {
+/// Keeps only the nulls of a patch, or only the other values.
+fn filter_nulls(patch: Map<String, Value>, keep_nulls: bool) -> Map<String, Value> {
     let kept = patch.into_iter().filter_map(|(key, value)| match value {
-        Value::Object(inner) if inner.is_empty() => (!nulls).then_some((key, Value::Object(inner))),
+        Value::Object(inner) if inner.is_empty() => (!keep_nulls).then_some((key, Value::Object(inner))),
         Value::Object(inner) => {
-            let inner = keep(inner, nulls);
+            let inner = filter_nulls(inner, keep_nulls);
             (!inner.is_empty()).then_some((key, Value::Object(inner)))
         }
-        other => (other.is_null() == nulls).then_some((key, other)),
+        other => (other.is_null() == keep_nulls).then_some((key, other)),
     });
     kept.collect()
 }
 
 /// Merges one patch over another, nulls included.
-fn overlay(below: &mut Value, above: Value) {
-    match (below, above) {
-        (Value::Object(below), Value::Object(above)) => {
-            for (key, value) in above {
-                overlay(below.entry(key).or_insert(Value::Null), value);
+fn overlay(base: &mut Value, top: Value) {
+    match (base, top) {
+        (Value::Object(base), Value::Object(top)) => {
+            for (key, value) in top {
+                overlay(base.entry(key).or_insert(Value::Null), value);
             }
         }
-        (below, above) => *below = above,
+        (base, top) => *base = top,
     }
 }

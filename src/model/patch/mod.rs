@@ -3,7 +3,7 @@
 //! Everything works on JSON values. `schema` holds what upstream keeps in struct tags: which lists of the built-in types
 //! merge, and by which key. Server-side apply is not here: it works on sets of fields.
 //!
-//! **Not modelled:** refusals of fields that no built-in type has (`unable to find api field`); the decoder refuses them.
+//! **Not modelled:** the `unable to find api field` error for unknown fields; the decoder rejects those.
 //!
 //! Reading order: [`merge`], [`json`], [`schema`], [`strategic`], [`diff`].
 
@@ -22,10 +22,10 @@ pub use merge::{apply as apply_merge, three_way as merge_three_way, two_way as m
 pub use schema::Schema;
 pub use strategic::apply as apply_strategic;
 
-/// Why a patch cannot be made or applied; the words are those of apimachinery (`util/mergepatch`) and evanphx/json-patch.
+/// An error in creating or applying a patch, with the messages of apimachinery (`util/mergepatch`) and evanphx/json-patch.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PatchError {
-    /// Neither the object nor the patch may be anything but a JSON object.
+    /// The object or the patch is not a JSON object.
     #[error("invalid JSON document")]
     NotAnObject,
     /// An element of a list that merges by key has no such key.
@@ -33,15 +33,13 @@ pub enum PatchError {
     NoMergeKey {
         /// The element, as Go prints it.
         map: String,
-        /// The key.
         key: String,
     },
-    /// `$patch` says something else than `delete`, `replace` or `merge`.
+    /// `$patch` is not `delete`, `replace` or `merge`.
     #[error("unknown patch type: {directive} in map: {map}")]
     UnknownDirective {
-        /// What it says.
         directive: String,
-        /// The map around it, as Go prints it.
+        /// The enclosing map, as Go prints it.
         map: String,
     },
     /// `$patch: merge` inside a list.
@@ -50,35 +48,32 @@ pub enum PatchError {
     /// `$deleteFromPrimitiveList` without the name of a list.
     #[error("invalid patch format of primitive list")]
     PrimitiveList,
-    /// `$retainKeys` is no list, or misses a field of the patch.
+    /// `$retainKeys` is not a list, or omits a field of the patch.
     #[error("invalid patch format of retainKeys")]
     RetainKeys,
-    /// `$setElementOrder` is no list, or has no name.
+    /// `$setElementOrder` is not a list, or does not name one.
     #[error("invalid patch format of setElementOrder list")]
     SetElementOrder,
-    /// The patch has its elements in another order than it asks for.
+    /// The order of the patch's elements contradicts its `$setElementOrder`.
     #[error("The order in patch list:\n{patch}\n doesn't match $setElementOrder list:\n{order}\n")]
     Order {
         /// The elements of the patch, as Go prints them.
         patch: String,
-        /// The order that it asks for.
         order: String,
     },
-    /// A list holds lists.
     #[error("lists of lists are not supported")]
     ListOfLists,
     /// A list holds elements of several types.
     #[error("list element types are not identical: {0}")]
     MixedList(String),
-    /// One value should be a map or list because the other is.
+    /// A map or list was expected.
     #[error("expected a {expected}, but received a {received}")]
     Type {
-        /// What was needed, as Go names it.
+        /// A Go type name.
         expected: &'static str,
-        /// What was there.
         received: &'static str,
     },
-    /// An operation of a JSON patch did not apply, or was no operation.
+    /// A JSON patch operation is invalid or failed.
     #[error("{0}")]
     Operation(String),
 }

@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value};
 
-use super::element::{DIRECTIVE, Identity, are_maps, go_type, is_deletion};
-use super::schema::{Rule, Schema};
+use super::element::{DIRECTIVE, MergeKey, are_maps, go_type, is_deletion};
+use super::schema::{PatchStrategy, Schema};
 use super::{PatchError, go_print};
 
 pub(super) const RETAIN_KEYS: &str = "$retainKeys";
@@ -15,11 +15,11 @@ type Object = Map<String, Value>;
 /// `object` with `patch` merged in by the rules of its type.
 ///
 /// # Errors
-/// When the patch contradicts itself or misses a key by which its lists merge.
+/// If the patch is inconsistent or a list element lacks its merge key.
 pub fn apply(object: &Value, patch: &Value, schema: Schema) -> Result<Value, PatchError> {
     match (object, patch) {
         (Value::Object(object), Value::Object(patch)) => {
-            Merge::IntoObject.maps(object.clone(), patch.clone(), schema).map(Value::Object)
+            Merge::IntoObject.merge_maps(object.clone(), patch.clone(), schema).map(Value::Object)
         }
         _ => Err(PatchError::NotAnObject),
     }
@@ -35,7 +35,12 @@ pub(super) enum Merge {
 }
 
 impl Merge {
-    pub(super) fn maps(self, mut object: Object, mut patch: Object, schema: Schema) -> Result<Object, PatchError> {
+    pub(super) fn merge_maps(
+        self,
+        mut object: Object,
+        mut patch: Object,
+        schema: Schema,
+    ) -> Result<Object, PatchError> {
         if let Some(directive) = patch.get(DIRECTIVE).cloned() {
             return match directive.as_str() {
                 Some("replace") => {
@@ -43,26 +48,26 @@ impl Merge {
                     Ok(patch)
                 }
                 Some("delete") => Ok(Object::new()),
-                _ => Err(unknown(&directive, &Value::Object(patch))),
+                _ => Err(unknown_directive(&directive, &Value::Object(patch))),
             };
         }
         self.retain_keys(&mut object, &mut patch)?;
-        self.ordered_lists(&mut object, &mut patch, schema)?;
+        self.merge_ordered_lists(&mut object, &mut patch, schema)?;
         for (key, value) in patch {
-            self.field(&mut object, key, value, schema)?;
+            self.merge_field(&mut object, key, value, schema)?;
         }
         Ok(object)
     }
 
-    fn field(self, object: &mut Object, key: String, value: Value, schema: Schema) -> Result<(), PatchError> {
+    fn merge_field(self, object: &mut Object, key: String, value: Value, schema: Schema) -> Result<(), PatchError> {
         if let Some(name) = key.strip_prefix(DELETE_FROM_LIST) {
             if self == Self::IntoPatch {
                 object.insert(key, value);
                 return Ok(());
             }
             let name = name.strip_prefix('/').ok_or(PatchError::PrimitiveList)?;
-            if let (Some(Value::Array(items)), Value::Array(gone)) = (object.get_mut(name), &value) {
-                items.retain(|item| !gone.contains(item));
+            if let (Some(Value::Array(items)), Value::Array(deleted)) = (object.get_mut(name), &value) {
+                items.retain(|item| !deleted.contains(item));
             }
             return Ok(());
         }
@@ -72,21 +77,21 @@ impl Merge {
         }
         let (child, rule) = schema.field(&key);
         let merged = match (before, value) {
-            (Some(Value::Object(_)), after @ Value::Object(_)) if rule == Rule::Replace => Some(after),
+            (Some(Value::Object(_)), after @ Value::Object(_)) if rule == PatchStrategy::Replace => Some(after),
             (Some(Value::Object(before)), Value::Object(after)) => {
-                Some(Value::Object(self.maps(before, after, child)?))
+                Some(Value::Object(self.merge_maps(before, after, child)?))
             }
             (Some(Value::Array(before)), Value::Array(after)) if rule.merges_lists() => {
-                Some(Value::Array(self.lists(before, after, child, rule)?))
+                Some(Value::Array(self.merge_lists(before, after, child, rule)?))
             }
             (Some(Value::Array(_)), after @ Value::Array(_)) => Some(after),
-            (_, after) => self.fresh(after),
+            (_, after) => self.strip_directives(after),
         };
         object.extend(merged.map(|merged| (key, merged)));
         Ok(())
     }
 
-    /// `$retainKeys`: whatever the list does not name goes.
+    /// Applies `$retainKeys`: removes the fields that it does not list.
     fn retain_keys(self, object: &mut Object, patch: &mut Object) -> Result<(), PatchError> {
         let Some(list) = patch.remove(RETAIN_KEYS) else { return Ok(()) };
         if self == Self::IntoPatch {
@@ -95,64 +100,70 @@ impl Merge {
         }
         let kept = list.as_array().ok_or(PatchError::RetainKeys)?;
         let is_kept = |key: &String| kept.iter().any(|name| name == key.as_str());
-        let needs_place = |key: &str| !key.starts_with(DELETE_FROM_LIST) && !key.starts_with(SET_ORDER);
-        if patch.iter().any(|(key, value)| !value.is_null() && needs_place(key) && !is_kept(key)) {
+        let must_be_retained = |key: &str| !key.starts_with(DELETE_FROM_LIST) && !key.starts_with(SET_ORDER);
+        if patch.iter().any(|(key, value)| !value.is_null() && must_be_retained(key) && !is_kept(key)) {
             return Err(PatchError::RetainKeys);
         }
         object.retain(|key, _| is_kept(key));
         Ok(())
     }
 
-    /// Lists for which the patch gives an order are merged first, and leave the patch.
-    fn ordered_lists(self, object: &mut Object, patch: &mut Object, schema: Schema) -> Result<(), PatchError> {
+    /// Merges the lists that have a `$setElementOrder` and removes them from the patch.
+    fn merge_ordered_lists(self, object: &mut Object, patch: &mut Object, schema: Schema) -> Result<(), PatchError> {
         let directives: Vec<String> = patch.keys().filter(|key| key.starts_with(SET_ORDER)).cloned().collect();
         for directive in directives {
             let Some(order) = patch.remove(&directive) else { continue };
             if self == Self::IntoPatch && *object.entry(&directive).or_insert_with(|| order.clone()) != order {
                 return Err(PatchError::SetElementOrder);
             }
-            let order = list(Some(order))?.unwrap_or_default();
+            let order = into_list(Some(order))?.unwrap_or_default();
             let name = directive.strip_prefix(SET_ORDER).and_then(|name| name.strip_prefix('/'));
             let name = name.ok_or(PatchError::SetElementOrder)?;
             let (child, rule) = schema.field(name);
-            let identity = Identity(rule.key());
-            let after = list(patch.remove(name))?;
-            let before = list(object.remove(name))?;
-            follows(after.as_deref().unwrap_or_default(), &order, identity)?;
+            let merge_key = MergeKey(rule.merge_key());
+            let after = into_list(patch.remove(name))?;
+            let before = into_list(object.remove(name))?;
+            validate_order(after.as_deref().unwrap_or_default(), &order, merge_key)?;
             let live = before.clone().unwrap_or_default();
             let merged = match (before, after) {
                 (None, None) => continue,
                 (Some(before), None) => before,
-                (None, Some(after)) => after.into_iter().filter_map(|element| self.fresh(element)).collect(),
-                (Some(before), Some(after)) if rule.merges_lists() => self.lists(before, after, child, rule)?,
+                (None, Some(after)) => after.into_iter().filter_map(|element| self.strip_directives(element)).collect(),
+                (Some(before), Some(after)) if rule.merges_lists() => self.merge_lists(before, after, child, rule)?,
                 (Some(_), Some(after)) => after,
             };
-            object.insert(name.to_owned(), Value::Array(identity.arranged(merged, &order, &live)?));
+            object.insert(name.to_owned(), Value::Array(merge_key.normalize_order(merged, &order, &live)?));
         }
         Ok(())
     }
 
-    fn lists(self, live: Vec<Value>, patch: Vec<Value>, child: Schema, rule: Rule) -> Result<Vec<Value>, PatchError> {
-        let identity = Identity(rule.key());
+    fn merge_lists(
+        self,
+        live: Vec<Value>,
+        patch: Vec<Value>,
+        child: Schema,
+        rule: PatchStrategy,
+    ) -> Result<Vec<Value>, PatchError> {
+        let merge_key = MergeKey(rule.merge_key());
         if !are_maps([&live, &patch])? {
             let mut merged = live.clone();
             merged.extend(patch.iter().cloned());
-            return identity.arranged(deduplicated(merged), &patch, &live);
+            return merge_key.normalize_order(deduplicated(merged), &patch, &live);
         }
-        let (live, patch) = special_elements(live, patch, identity)?;
+        let (live, patch) = apply_list_directives(live, patch, merge_key)?;
         let mut merged = live.clone();
         for element in &patch {
-            match identity.position(&merged, element)? {
-                Some(at) => merged[at] = self.elements(merged[at].clone(), element.clone(), child)?,
-                None => merged.extend(self.fresh(element.clone())),
+            match merge_key.position(&merged, element)? {
+                Some(at) => merged[at] = self.merge_elements(merged[at].clone(), element.clone(), child)?,
+                None => merged.extend(self.strip_directives(element.clone())),
             }
         }
-        identity.arranged(merged, &patch, &live)
+        merge_key.normalize_order(merged, &patch, &live)
     }
 
-    /// What becomes of a value that has nothing to merge with: maps that carry `$patch` vanish; in an object, nulls and
-    /// the other directives do too (upstream leaves them to the decoder, which drops them).
-    fn fresh(self, value: Value) -> Option<Value> {
+    /// Prepares a patch value that has nothing to merge with. Maps with `$patch` are dropped; when merging into an object, so
+    /// are nulls and other directives (upstream leaves those to the decoder, which drops them).
+    fn strip_directives(self, value: Value) -> Option<Value> {
         match value {
             Value::Object(map) if map.contains_key(DIRECTIVE) => None,
             Value::Object(map) => {
@@ -162,63 +173,67 @@ impl Merge {
                     self == Self::IntoPatch || !value.is_null() && !is_directive
                 };
                 let kept = map.into_iter().filter(|(key, value)| keeps(key, value));
-                Some(Value::Object(kept.filter_map(|(key, value)| Some((key, self.fresh(value)?))).collect()))
+                Some(Value::Object(
+                    kept.filter_map(|(key, value)| Some((key, self.strip_directives(value)?))).collect(),
+                ))
             }
-            Value::Array(items) => Some(Value::Array(items.into_iter().filter_map(|item| self.fresh(item)).collect())),
+            Value::Array(items) => {
+                Some(Value::Array(items.into_iter().filter_map(|item| self.strip_directives(item)).collect()))
+            }
             other => Some(other),
         }
     }
 
-    fn elements(self, before: Value, after: Value, child: Schema) -> Result<Value, PatchError> {
+    fn merge_elements(self, before: Value, after: Value, child: Schema) -> Result<Value, PatchError> {
         match (before, after) {
-            (Value::Object(before), Value::Object(after)) => self.maps(before, after, child).map(Value::Object),
+            (Value::Object(before), Value::Object(after)) => self.merge_maps(before, after, child).map(Value::Object),
             (_, after) => Ok(after),
         }
     }
 }
 
-/// Carries out the elements that say what to do: deletions, and the replacement of the whole list.
-fn special_elements(
+/// Applies `$patch: delete` and `$patch: replace` elements. Returns the remaining live and patch elements.
+fn apply_list_directives(
     live: Vec<Value>,
     patch: Vec<Value>,
-    identity: Identity,
+    merge_key: MergeKey,
 ) -> Result<(Vec<Value>, Vec<Value>), PatchError> {
     let (mut live, mut plain, mut replaces) = (live, Vec::new(), false);
     for element in patch {
         match element.get(DIRECTIVE).map(|directive| directive.as_str()) {
             None => plain.push(element),
             Some(Some("delete")) => {
-                while let Some(at) = identity.position(&live, &element)? {
+                while let Some(at) = merge_key.position(&live, &element)? {
                     live.remove(at);
                 }
             }
             Some(Some("replace")) => replaces = true,
             Some(Some("merge")) => return Err(PatchError::MergeInList),
-            Some(_) => return Err(unknown(element.get(DIRECTIVE).unwrap_or(&Value::Null), &element)),
+            Some(_) => return Err(unknown_directive(element.get(DIRECTIVE).unwrap_or(&Value::Null), &element)),
         }
     }
     Ok(if replaces { (plain, Vec::new()) } else { (live, plain) })
 }
 
-/// Refuses a patch whose elements are in another order than it asks for.
-fn follows(patch: &[Value], order: &[Value], identity: Identity) -> Result<(), PatchError> {
+/// Checks that the patch's elements follow its `$setElementOrder`.
+fn validate_order(patch: &[Value], order: &[Value], merge_key: MergeKey) -> Result<(), PatchError> {
     if order.is_empty() {
         return Ok(());
     }
     let mut rest = order;
     for element in patch.iter().filter(|element| element.get(DIRECTIVE).is_none() && !is_deletion(element)) {
-        match identity.position(rest, element)? {
+        match merge_key.position(rest, element)? {
             Some(at) => rest = &rest[at + 1..],
             None => {
-                let shown = |list: &[Value]| go_print(&Value::Array(list.to_vec()));
-                return Err(PatchError::Order { patch: shown(patch), order: shown(order) });
+                let print = |list: &[Value]| go_print(&Value::Array(list.to_vec()));
+                return Err(PatchError::Order { patch: print(patch), order: print(order) });
             }
         }
     }
     Ok(())
 }
 
-fn list(value: Option<Value>) -> Result<Option<Vec<Value>>, PatchError> {
+fn into_list(value: Option<Value>) -> Result<Option<Vec<Value>>, PatchError> {
     match value {
         None => Ok(None),
         Some(Value::Array(items)) => Ok(Some(items)),
@@ -226,7 +241,7 @@ fn list(value: Option<Value>) -> Result<Option<Vec<Value>>, PatchError> {
     }
 }
 
-fn unknown(directive: &Value, map: &Value) -> PatchError {
+fn unknown_directive(directive: &Value, map: &Value) -> PatchError {
     PatchError::UnknownDirective { directive: go_print(directive), map: go_print(map) }
 }
 

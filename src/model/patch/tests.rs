@@ -1,4 +1,4 @@
-//! What patch reads and writes, case by case.
+//! Tests of creating and applying patches.
 
 use proptest::prelude::*;
 use serde_json::json;
@@ -6,7 +6,7 @@ use serde_json::json;
 use super::*;
 
 fn patched(object: Value, patch: Value) -> Value {
-    apply_strategic(&object, &patch, Schema::of_kind("Deployment")).unwrap()
+    apply_strategic(&object, &patch, Schema::for_kind("Deployment")).unwrap()
 }
 
 fn template(spec: Value) -> Value {
@@ -64,17 +64,17 @@ fn lists_without_a_key_are_replaced() {
 }
 
 #[test]
-fn refusals_use_the_words_of_apimachinery() {
-    let refused = |patch: Value| {
+fn errors_match_apimachinery() {
+    let error_for = |patch: Value| {
         let object = template(json!({"containers": [{"name": "a"}]}));
-        apply_strategic(&object, &patch, Schema::of_kind("Deployment")).unwrap_err().to_string()
+        apply_strategic(&object, &patch, Schema::for_kind("Deployment")).unwrap_err().to_string()
     };
     assert_eq!(
-        refused(template(json!({"containers": [{"image": "x"}]}))),
+        error_for(template(json!({"containers": [{"image": "x"}]}))),
         "map: map[image:x] does not contain declared merge key: name"
     );
-    assert_eq!(refused(json!({"spec": {"$patch": "zap"}})), "unknown patch type: zap in map: map[$patch:zap]");
-    assert_eq!(refused(json!([])), "invalid JSON document");
+    assert_eq!(error_for(json!({"spec": {"$patch": "zap"}})), "unknown patch type: zap in map: map[$patch:zap]");
+    assert_eq!(error_for(json!([])), "invalid JSON document");
     assert_eq!(
         go_print(&template(json!({"replicas": "two", "l": [1, null]}))),
         "map[spec:map[template:map[spec:map[l:[1 <nil>] replicas:two]]]]"
@@ -93,7 +93,7 @@ fn apply_sends_changes_and_what_was_taken_away() {
         "containers": [{"name": "a", "image": "1", "imagePullPolicy": "Always"}, {"name": "b"}, {"name": "injected"}],
         "volumes": [{"name": "v", "emptyDir": {}}], "dnsPolicy": "ClusterFirst"
     }));
-    let schema = Schema::of_kind("Deployment");
+    let schema = Schema::for_kind("Deployment");
     let patch = three_way(&original, &modified, &current, schema).unwrap();
     let spec = &patch["spec"]["template"]["spec"];
     assert_eq!(spec["containers"], json!([{"name": "a", "image": "2"}, {"$patch": "delete", "name": "b"}]));
@@ -116,13 +116,13 @@ fn apply_sends_changes_and_what_was_taken_away() {
 #[test]
 fn json_patches_say_what_did_not_apply() {
     let object = json!({"spec": {"replicas": 1}, "metadata": {"labels": {}}});
-    let refused = |patch: Value| apply_json(&object, &patch).unwrap_err().to_string();
+    let error_for = |patch: Value| apply_json(&object, &patch).unwrap_err().to_string();
     assert_eq!(
-        refused(json!([{"op": "test", "path": "/spec/replicas", "value": 5}])),
+        error_for(json!([{"op": "test", "path": "/spec/replicas", "value": 5}])),
         "testing value /spec/replicas failed: test failed"
     );
     assert_eq!(
-        refused(json!([{"op": "remove", "path": "/metadata/labels/none"}])),
+        error_for(json!([{"op": "remove", "path": "/metadata/labels/none"}])),
         "error in remove for path: '/metadata/labels/none': Unable to remove nonexistent key: none: missing value"
     );
     let patch =
@@ -198,7 +198,7 @@ fn deployment() -> impl Strategy<Value = Value> {
 proptest! {
     #[test]
     fn a_patch_made_of_two_objects_turns_one_into_the_other(one in deployment(), other in deployment()) {
-        let schema = Schema::of_kind("Deployment");
+        let schema = Schema::for_kind("Deployment");
         let patch = two_way(&one, &other, schema).unwrap();
         prop_assert_eq!(apply_strategic(&one, &patch, schema).unwrap(), other.clone(), "{}", patch);
         prop_assert_eq!(two_way(&one, &one, schema).unwrap(), json!({}));
@@ -208,7 +208,7 @@ proptest! {
 
     #[test]
     fn applying_twice_changes_nothing_more(last in deployment(), new in deployment(), live in deployment()) {
-        let schema = Schema::of_kind("Deployment");
+        let schema = Schema::for_kind("Deployment");
         let patch = three_way(&last, &new, &live, schema).unwrap();
         let applied = apply_strategic(&live, &patch, schema).unwrap();
         let again = three_way(&new, &new, &applied, schema).unwrap();

@@ -1,4 +1,4 @@
-//! From quantity to text: no precision lost, no fraction shown, the largest suffix that does it.
+//! Canonical formatting of quantities: the largest suffix that gives an exact integer.
 
 use super::{Format, NANO, Quantity};
 
@@ -6,12 +6,12 @@ use super::{Format, NANO, Quantity};
 const BINARY: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 const DECIMAL: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 
-pub(super) fn text(quantity: Quantity) -> String {
+pub(super) fn format(quantity: Quantity) -> String {
     let nanos = quantity.nanos;
     match quantity.format {
         _ if nanos == 0 => "0".into(),
         // Below 1024, or with a fraction, a binary suffix would round.
-        Format::BinarySi if nanos.abs() >= 1024 * NANO && nanos % NANO == 0 => binary(nanos / NANO),
+        Format::BinarySi if nanos.abs() >= 1024 * NANO && nanos % NANO == 0 => format_binary(nanos / NANO),
         Format::DecimalExponent => {
             let (mantissa, thousands) = reduce(nanos, 1000, usize::MAX);
             match thousands as i64 * 3 - 9 {
@@ -26,7 +26,7 @@ pub(super) fn text(quantity: Quantity) -> String {
     }
 }
 
-fn binary(value: i128) -> String {
+fn format_binary(value: i128) -> String {
     let (mantissa, kibis) = reduce(value, 1024, BINARY.len() - 1);
     format!("{mantissa}{}", BINARY[kibis])
 }

@@ -1,9 +1,9 @@
-//! Amounts of CPU, memory and everything else that is counted: `100m`, `1.5Gi`, `2e3`.
+//! Resource quantities: `100m`, `1.5Gi`, `2e3`.
 //!
 //! Models `resource.Quantity` of apimachinery (`pkg/api/resource`): a fixed-point number that remembers the family of
 //! its suffix and prints itself in canonical form. The number is kept in billionths, the finest step of the original.
 //!
-//! **Not modelled:** magnitudes beyond 10²⁹; they are held at that bound.
+//! **Not modelled:** magnitudes beyond 10²⁹, which saturate.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -18,16 +18,15 @@ mod parse;
 /// Billionths in one; the smallest step of a quantity is `1n`.
 const NANO: i128 = 1_000_000_000;
 
-/// Why a text is no quantity; the words are apimachinery's.
+/// A parse error, with apimachinery's message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum QuantityError {
-    /// The text has another shape than number and suffix.
+    /// The text is not a number followed by a suffix.
     #[error("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'")]
     FormatWrong,
-    /// The digits make no number.
     #[error("unable to parse numeric part of quantity")]
     Numeric,
-    /// The suffix is none of the known ones, as in `5mi`.
+    /// An unknown suffix, as in `5mi`.
     #[error("unable to parse quantity's suffix")]
     Suffix,
 }
@@ -52,21 +51,14 @@ pub struct Quantity {
 }
 
 impl Quantity {
-    /// Nothing at all, in decimal format.
     pub const ZERO: Self = Self { nanos: 0, format: Format::DecimalSi };
 
-    /// Reads `text` as the API server does.
-    ///
-    /// # Errors
-    /// One of the three refusals of `resource.ParseQuantity`.
+    /// Parses like `resource.ParseQuantity`.
     pub fn parse(text: &str) -> Result<Self, QuantityError> {
         parse::quantity(text)
     }
 
     /// The text that the API server stores for `text`: canonical, unless the original passes as canonical already.
-    ///
-    /// # Errors
-    /// As [`Quantity::parse`].
     pub fn canonical(text: &str) -> Result<String, QuantityError> {
         parse::canonical(text)
     }
@@ -95,25 +87,23 @@ impl Quantity {
         Self { nanos: self.nanos, format }
     }
 
-    /// The family of suffixes in which it prints.
     #[must_use]
     pub const fn format(self) -> Format {
         self.format
     }
 
-    /// Whole units, rounded away from zero and held within an `i64`.
+    /// Whole units, rounded away from zero and saturated to `i64`.
     #[must_use]
     pub fn value(self) -> i64 {
-        clamp(divide_away(self.nanos, NANO))
+        clamp(div_away_from_zero(self.nanos, NANO))
     }
 
-    /// Thousandths, rounded away from zero and held within an `i64`.
+    /// Thousandths, rounded away from zero and saturated to `i64`.
     #[must_use]
     pub fn milli_value(self) -> i64 {
-        clamp(divide_away(self.nanos, 1_000_000))
+        clamp(div_away_from_zero(self.nanos, 1_000_000))
     }
 
-    /// Whether it is nothing.
     #[must_use]
     pub const fn is_zero(self) -> bool {
         self.nanos == 0
@@ -132,8 +122,8 @@ impl Quantity {
     }
 }
 
-/// Division that rounds away from zero: whoever asks for a little gets at least one.
-const fn divide_away(amount: i128, unit: i128) -> i128 {
+/// A non-zero amount never rounds to zero.
+const fn div_away_from_zero(amount: i128, unit: i128) -> i128 {
     let whole = amount / unit;
     if amount % unit == 0 { whole } else { whole + amount.signum() }
 }
@@ -151,7 +141,7 @@ impl FromStr for Quantity {
 
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(&canonical::text(*self))
+        f.pad(&canonical::format(*self))
     }
 }
 

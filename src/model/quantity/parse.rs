@@ -1,12 +1,12 @@
-//! From text to quantity, quirks included (`resource.ParseQuantity`).
+//! Quantity parsing, including the quirks of `resource.ParseQuantity`.
 
-use super::{Format, NANO, Quantity, QuantityError, divide_away};
+use super::{Format, NANO, Quantity, QuantityError, div_away_from_zero};
 
 /// The largest power of ten that an `i128` holds.
 const POWER_MAX: u32 = 38;
 
-/// What the text consists of, before the digits become a number.
-struct Pieces<'t> {
+/// The lexical parts of a quantity.
+struct Parts<'t> {
     negative: bool,
     whole: &'t str,
     fraction: &'t str,
@@ -21,14 +21,14 @@ enum Factor {
 }
 
 pub(super) fn quantity(text: &str) -> Result<Quantity, QuantityError> {
-    match common(text.as_bytes()) {
+    match parse_fast(text.as_bytes()) {
         Some(quantity) => Ok(quantity),
-        None => exact(&split(text)?),
+        None => parse_exact(&split(text)?),
     }
 }
 
-/// Digits with at most one of the everyday suffixes: this is nearly all there ever is, and it runs for every Pod.
-fn common(text: &[u8]) -> Option<Quantity> {
+/// Fast path for an integer with a common suffix, which covers nearly all quantities and runs for every Pod.
+fn parse_fast(text: &[u8]) -> Option<Quantity> {
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
     if digits == 0 || digits > 15 {
         return None;
@@ -52,10 +52,10 @@ fn binary(amount: i64, shift: u32) -> Option<Quantity> {
 /// The text as stored: `ParseQuantity` keeps the original where a cheap test takes it for canonical (`1.500`, `+5`).
 pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
     let quantity = quantity(text)?;
-    let pieces = split(text)?;
-    let digits = format!("{}{}", pieces.whole, pieces.fraction);
-    let places = i32::try_from(pieces.fraction.len()).unwrap_or(i32::MAX);
-    let kept = match interpret(pieces.suffix)? {
+    let parts = split(text)?;
+    let digits = format!("{}{}", parts.whole, parts.fraction);
+    let places = i32::try_from(parts.fraction.len()).unwrap_or(i32::MAX);
+    let keeps_original = match parse_suffix(parts.suffix)? {
         (Factor::Ten(exponent), _) => {
             let scale = exponent.saturating_sub(places);
             scale >= -9 && scale % 3 == 0 && digits.len() <= 18 && !digits.ends_with("000") && !digits.starts_with('0')
@@ -66,11 +66,11 @@ pub(super) fn canonical(text: &str) -> Result<String, QuantityError> {
             places == 0 && precision >= 0 && odd
         }
     };
-    Ok(if kept { text.to_owned() } else { quantity.to_string() })
+    Ok(if keeps_original { text.to_owned() } else { quantity.to_string() })
 }
 
-/// Cuts `text` into sign, digits and suffix; leading zeros fall away, and missing digits count as zero.
-fn split(text: &str) -> Result<Pieces<'_>, QuantityError> {
+/// Splits `text` into sign, digits and suffix. Leading zeros are dropped, and missing digits count as zero.
+fn split(text: &str) -> Result<Parts<'_>, QuantityError> {
     if text.is_empty() {
         return Err(QuantityError::FormatWrong);
     }
@@ -82,7 +82,7 @@ fn split(text: &str) -> Result<Pieces<'_>, QuantityError> {
     let letters = suffix.trim_start_matches(|letter| "eEinumkKMGTP".contains(letter));
     let exponent = letters.strip_prefix(['-', '+']).unwrap_or(letters);
     if exponent.bytes().all(|byte| byte.is_ascii_digit()) {
-        Ok(Pieces { negative, whole, fraction, suffix })
+        Ok(Parts { negative, whole, fraction, suffix })
     } else {
         Err(QuantityError::FormatWrong)
     }
@@ -92,7 +92,7 @@ fn split_digits(text: &str) -> (&str, &str) {
     text.split_at(text.bytes().take_while(u8::is_ascii_digit).count())
 }
 
-fn interpret(suffix: &str) -> Result<(Factor, Format), QuantityError> {
+fn parse_suffix(suffix: &str) -> Result<(Factor, Format), QuantityError> {
     let ten = |exponent| Ok((Factor::Ten(exponent), Format::DecimalSi));
     let two = |exponent| Ok((Factor::Two(exponent), Format::BinarySi));
     match suffix {
@@ -119,38 +119,38 @@ fn interpret(suffix: &str) -> Result<(Factor, Format), QuantityError> {
     }
 }
 
-fn exact(pieces: &Pieces<'_>) -> Result<Quantity, QuantityError> {
-    let (factor, format) = interpret(pieces.suffix)?;
-    let (digits, dropped, rest) = number(pieces);
-    let places = i32::try_from(pieces.fraction.len()).map_err(|_| QuantityError::Numeric)? - dropped;
+fn parse_exact(parts: &Parts<'_>) -> Result<Quantity, QuantityError> {
+    let (factor, format) = parse_suffix(parts.suffix)?;
+    let (digits, dropped, is_inexact) = parse_digits(parts);
+    let places = i32::try_from(parts.fraction.len()).map_err(|_| QuantityError::Numeric)? - dropped;
     let (nanos, format) = match factor {
-        Factor::Ten(exponent) => (scale(digits, rest, exponent.saturating_sub(places).saturating_add(9)), format),
-        Factor::Two(exponent) => binary_nanos(scale(digits, rest, 9 - places), exponent),
+        Factor::Ten(exponent) => (scale(digits, is_inexact, exponent.saturating_sub(places).saturating_add(9)), format),
+        Factor::Two(exponent) => binary_nanos(scale(digits, is_inexact, 9 - places), exponent),
     };
-    Ok(Quantity { nanos: if pieces.negative { -nanos } else { nanos }, format })
+    Ok(Quantity { nanos: if parts.negative { -nanos } else { nanos }, format })
 }
 
-/// The digits as a number, how many had to be dropped at the end, and whether those held anything.
-fn number(pieces: &Pieces<'_>) -> (i128, i32, bool) {
-    let (mut digits, mut dropped, mut rest) = (0i128, 0, false);
-    for digit in pieces.whole.bytes().chain(pieces.fraction.bytes()).map(|byte| i128::from(byte - b'0')) {
+/// Returns the number, how many trailing digits were dropped, and whether any of those was non-zero.
+fn parse_digits(parts: &Parts<'_>) -> (i128, i32, bool) {
+    let (mut digits, mut dropped, mut is_inexact) = (0i128, 0, false);
+    for digit in parts.whole.bytes().chain(parts.fraction.bytes()).map(|byte| i128::from(byte - b'0')) {
         // 2⁶⁰ times a billion must still fit, else binary suffixes would overflow.
         match digits.checked_mul(10).filter(|&next| dropped == 0 && next < i128::MAX / 2) {
             Some(next) => digits = next + digit,
-            None => (dropped, rest) = (dropped + 1, rest || digit != 0),
+            None => (dropped, is_inexact) = (dropped + 1, is_inexact || digit != 0),
         }
     }
-    (digits, dropped, rest)
+    (digits, dropped, is_inexact)
 }
 
 /// `digits` × 10^`power`, rounded up when `power` is negative.
-fn scale(digits: i128, rest: bool, power: i32) -> i128 {
+fn scale(digits: i128, is_inexact: bool, power: i32) -> i128 {
     let factor = |power: u32| 10i128.pow(power.min(POWER_MAX));
     match power {
-        _ if digits == 0 => i128::from(rest),
+        _ if digits == 0 => i128::from(is_inexact),
         0.. if power.unsigned_abs() > POWER_MAX => i128::MAX,
         0.. => digits.saturating_mul(factor(power.unsigned_abs())),
-        _ => divide_away(digits, factor(power.unsigned_abs())).max(1),
+        _ => div_away_from_zero(digits, factor(power.unsigned_abs())).max(1),
     }
 }
 

@@ -1,10 +1,10 @@
-//! What quantity reads and writes, case by case.
+//! Tests of quantity parsing, formatting and arithmetic.
 
 use proptest::prelude::*;
 
 use super::*;
 
-fn shown(text: &str) -> String {
+fn reformat(text: &str) -> String {
     Quantity::parse(text).map_or_else(|error| error.to_string(), |quantity| quantity.to_string())
 }
 
@@ -34,18 +34,18 @@ fn canonical_form_takes_the_largest_suffix_that_loses_nothing() {
         ("2E", "2E"),
         ("123456789012345678901234567890n", "123456789012345678901234567890n"),
     ] {
-        assert_eq!(shown(text), canonical, "{text}");
+        assert_eq!(reformat(text), canonical, "{text}");
     }
 }
 
 #[test]
-fn refusals_use_the_words_of_apimachinery() {
-    let shape = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
+fn errors_match_apimachinery() {
+    let format_error = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
     for text in ["", "1.2.3", "abc", "5 Gi", "5Gib", "1e3.5"] {
-        assert_eq!(shown(text), shape, "{text}");
+        assert_eq!(reformat(text), format_error, "{text}");
     }
     for text in ["5mi", "1e", "3ki"] {
-        assert_eq!(shown(text), "unable to parse quantity's suffix", "{text}");
+        assert_eq!(reformat(text), "unable to parse quantity's suffix", "{text}");
     }
 }
 

@@ -1,6 +1,6 @@
 //! Label selectors: `app=web,tier in (a,b),!old` and the typed form of `spec.selector`.
 //!
-//! Models `pkg/labels` of apimachinery, with its words for what is wrong.
+//! Models `pkg/labels` of apimachinery, including its error messages.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,15 +13,13 @@ mod requirement;
 
 pub use requirement::{Operator, Requirement};
 
-/// Labels of an object.
 pub type Labels = BTreeMap<String, String>;
 
-/// Why a text or an object is no selector.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct SelectorError(pub(super) String);
 
-/// Which objects are meant, by their labels. All requirements must hold.
+/// A label selector: a conjunction of requirements.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Selector {
     requirements: Vec<Requirement>,
@@ -29,7 +27,6 @@ pub struct Selector {
 }
 
 impl Selector {
-    /// Selects every object.
     #[must_use]
     pub const fn everything() -> Self {
         Self { requirements: Vec::new(), selects_nothing: false }
@@ -41,22 +38,19 @@ impl Selector {
         Self { requirements: Vec::new(), selects_nothing: true }
     }
 
-    /// Reads the text form, as after `-l`.
-    ///
-    /// # Errors
-    /// In the words of `labels.Parse`.
+    /// Parses the argument of `-l`, with the error messages of `labels.Parse`.
     pub fn parse(text: &str) -> Result<Self, SelectorError> {
-        parse::selector(text).map(Self::of)
+        parse::selector(text).map(Self::from_requirements)
     }
 
     /// Selects objects that carry all of `labels`: selectors of Services and ReplicationControllers.
     #[must_use]
     pub fn from_labels(labels: &Labels) -> Self {
         let equals = |(key, value): (&String, &String)| Requirement::equals(key, value);
-        Self::of(labels.iter().map(equals).collect())
+        Self::from_requirements(labels.iter().map(equals).collect())
     }
 
-    /// The selector that the typed form means: absent selects nothing, empty selects everything.
+    /// Converts a `LabelSelector`: an absent one selects nothing, an empty one everything.
     ///
     /// # Errors
     /// For unknown operators, forbidden keys and values.
@@ -77,17 +71,15 @@ impl Selector {
             let values = expression.values.clone().unwrap_or_default();
             requirements.push(Requirement::new(&expression.key, operator, values)?);
         }
-        Ok(Self::of(requirements))
+        Ok(Self::from_requirements(requirements))
     }
 
-    /// All of `requirements` together.
     #[must_use]
-    pub fn of(mut requirements: Vec<Requirement>) -> Self {
+    pub fn from_requirements(mut requirements: Vec<Requirement>) -> Self {
         requirements.sort_by(|one, other| one.key().cmp(other.key()));
         Self { requirements, selects_nothing: false }
     }
 
-    /// Whether an object with these labels is meant.
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         !self.selects_nothing && self.requirements.iter().all(|requirement| requirement.matches(labels))
@@ -99,7 +91,7 @@ impl Selector {
         self.requirements.is_empty() && !self.selects_nothing
     }
 
-    /// What must hold, sorted by key.
+    /// Sorted by key.
     #[must_use]
     pub fn requirements(&self) -> &[Requirement] {
         &self.requirements

@@ -1,9 +1,9 @@
-//! The text form of selectors: words, and the grammar over them.
+//! Lexer and parser for label selector strings.
 
 use std::collections::BTreeSet;
 
 use super::SelectorError;
-use super::requirement::{Operator, Requirement, invalid};
+use super::requirement::{Operator, Requirement, invalid_value_error};
 use crate::names;
 
 /// The operators that may follow a key, in the order in which upstream lists them.
@@ -37,20 +37,26 @@ pub(super) fn selector(text: &str) -> Result<Vec<Requirement>, SelectorError> {
         match parser.peek() {
             Token::Word(_) | Token::Symbol("!") => {
                 let requirement = parser.requirement();
-                requirements.push(requirement.map_err(|error| wrong(format!("unable to parse requirement: {error}")))?);
+                requirements
+                    .push(requirement.map_err(|error| syntax_error(format!("unable to parse requirement: {error}")))?);
             }
             Token::End => return Ok(requirements),
             other => {
-                return Err(wrong(format!("found '{}', expected: !, identifier, or 'end of string'", other.text())));
+                return Err(syntax_error(format!(
+                    "found '{}', expected: !, identifier, or 'end of string'",
+                    other.text()
+                )));
             }
         }
         match (parser.next(), parser.peek()) {
             (Token::End, _) => return Ok(requirements),
             (Token::Symbol(","), Token::Word(_) | Token::Symbol("!")) => {}
             (Token::Symbol(","), other) => {
-                return Err(wrong(format!("found '{}', expected: identifier after ','", other.text())));
+                return Err(syntax_error(format!("found '{}', expected: identifier after ','", other.text())));
             }
-            (other, _) => return Err(wrong(format!("found '{}', expected: ',' or 'end of string'", other.text()))),
+            (other, _) => {
+                return Err(syntax_error(format!("found '{}', expected: ',' or 'end of string'", other.text())));
+            }
         }
     }
 }
@@ -61,26 +67,24 @@ struct Parser<'t> {
 
 impl<'t> Parser<'t> {
     fn peek(&self) -> Token<'t> {
-        self.cut().0
+        self.lex().0
     }
 
     fn next(&mut self) -> Token<'t> {
-        let (token, rest) = self.cut();
+        let (token, rest) = self.lex();
         self.rest = rest;
         token
     }
 
-    fn cut(&self) -> (Token<'t>, &'t str) {
-        let is_blank = |letter| matches!(letter, ' ' | '\t' | '\r' | '\n');
-        let is_symbol = |letter| "=!(),><".contains(letter);
+    fn lex(&self) -> (Token<'t>, &'t str) {
+        let is_blank = |ch| matches!(ch, ' ' | '\t' | '\r' | '\n');
+        let is_symbol = |ch| "=!(),><".contains(ch);
         let rest = self.rest.trim_start_matches(is_blank);
         let length = match rest.chars().next() {
             // A NUL ends the text upstream, where it stands for "no more bytes".
             None | Some('\0') => return (Token::End, rest),
-            Some(letter) if is_symbol(letter) => 1 + usize::from(rest.starts_with("==") || rest.starts_with("!=")),
-            Some(_) => {
-                rest.find(|letter| is_blank(letter) || is_symbol(letter) || letter == '\0').unwrap_or(rest.len())
-            }
+            Some(ch) if is_symbol(ch) => 1 + usize::from(rest.starts_with("==") || rest.starts_with("!=")),
+            Some(_) => rest.find(|ch| is_blank(ch) || is_symbol(ch) || ch == '\0').unwrap_or(rest.len()),
         };
         let (token, after) = rest.split_at(length);
         (if token.starts_with(is_symbol) { Token::Symbol(token) } else { Token::Word(token) }, after)
@@ -93,10 +97,10 @@ impl<'t> Parser<'t> {
             first = self.next();
         }
         let Token::Word(key) = first else {
-            return Err(wrong(format!("found '{}', expected: identifier", first.text())));
+            return Err(syntax_error(format!("found '{}', expected: identifier", first.text())));
         };
         // Upstream reports the key without a path, which Go prints as `<nil>`.
-        if let Some(message) = invalid("<nil>", key, &names::label_key(key)) {
+        if let Some(message) = invalid_value_error("<nil>", key, &names::label_key(key)) {
             return Err(SelectorError(message));
         }
         if is_negated {
@@ -122,7 +126,7 @@ impl<'t> Parser<'t> {
             Token::Symbol("!=") => Operator::NotEquals,
             Token::Symbol(">") => Operator::GreaterThan,
             Token::Symbol("<") => Operator::LessThan,
-            other => return Err(wrong(format!("found '{}', expected: {OPERATORS}", other.text()))),
+            other => return Err(syntax_error(format!("found '{}', expected: {OPERATORS}", other.text()))),
         })
     }
 
@@ -132,45 +136,45 @@ impl<'t> Parser<'t> {
         }
         match self.next() {
             Token::Word(value) => Ok(value),
-            other => Err(wrong(format!("found '{}', expected: identifier", other.text()))),
+            other => Err(syntax_error(format!("found '{}', expected: identifier", other.text()))),
         }
     }
 
-    /// The list in parentheses; holes in it are empty values.
+    /// Parses a parenthesized list; an omitted item is the empty string.
     fn values(&mut self) -> Result<BTreeSet<&'t str>, SelectorError> {
         let open = self.next();
         if open != Token::Symbol("(") {
-            return Err(wrong(format!("found '{}' expected: '('", open.text())));
+            return Err(syntax_error(format!("found '{}' expected: '('", open.text())));
         }
         if !matches!(self.peek(), Token::Word(_) | Token::Symbol("," | ")")) {
-            return Err(wrong(format!("found '{}', expected: ',', ')' or identifier", self.peek().text())));
+            return Err(syntax_error(format!("found '{}', expected: ',', ')' or identifier", self.peek().text())));
         }
         let mut values = BTreeSet::new();
-        let mut is_hole = true;
+        let mut is_empty_item = true;
         loop {
             match self.next() {
                 Token::Word(value) => {
                     values.insert(value);
-                    is_hole = false;
+                    is_empty_item = false;
                     if !matches!(self.peek(), Token::Symbol("," | ")")) {
-                        return Err(wrong(format!("found '{}', expected: ',' or ')'", self.peek().text())));
+                        return Err(syntax_error(format!("found '{}', expected: ',' or ')'", self.peek().text())));
                     }
                 }
                 Token::Symbol(symbol @ ("," | ")")) => {
-                    if is_hole {
+                    if is_empty_item {
                         values.insert("");
                     }
-                    is_hole = true;
+                    is_empty_item = true;
                     if symbol == ")" {
                         return Ok(values);
                     }
                 }
-                other => return Err(wrong(format!("found '{}', expected: ',', or identifier", other.text()))),
+                other => return Err(syntax_error(format!("found '{}', expected: ',', or identifier", other.text()))),
             }
         }
     }
 }
 
-fn wrong(message: String) -> SelectorError {
+fn syntax_error(message: String) -> SelectorError {
     SelectorError(message)
 }

@@ -1,4 +1,4 @@
-//! One condition on one label; node affinity uses the same.
+//! A single label requirement, used by label selectors and node affinity.
 
 use std::fmt;
 
@@ -37,52 +37,47 @@ pub struct Requirement {
 }
 
 impl Requirement {
-    /// A condition whose key and values are allowed.
-    ///
-    /// # Errors
-    /// In the words of `labels.NewRequirement`; several are joined in brackets.
+    /// Validates the key and values, with the messages of `labels.NewRequirement`; several errors are joined in brackets.
     pub fn new(key: &str, operator: Operator, values: Vec<String>) -> Result<Self, SelectorError> {
-        let mut wrong: Vec<String> = invalid("key", key, &names::label_key(key)).into_iter().collect();
-        wrong.extend(wrong_count(operator, &values));
+        let mut errors: Vec<String> = invalid_value_error("key", key, &names::label_key(key)).into_iter().collect();
+        errors.extend(value_count_error(operator, &values));
         if matches!(operator, Operator::GreaterThan | Operator::LessThan) {
-            let odd = values.iter().enumerate().filter(|(_, value)| value.parse::<i64>().is_err());
+            let non_integers = values.iter().enumerate().filter(|(_, value)| value.parse::<i64>().is_err());
             let message = "for 'Gt', 'Lt' operators, the value must be an integer";
-            wrong.extend(odd.map(|(index, value)| format!("values[{index}]: Invalid value: {value:?}: {message}")));
+            errors.extend(
+                non_integers.map(|(index, value)| format!("values[{index}]: Invalid value: {value:?}: {message}")),
+            );
         }
         for (index, value) in values.iter().enumerate() {
-            wrong.extend(invalid(&format!("values[{index}][{key}]"), value, &names::label_value(value)));
+            errors.extend(invalid_value_error(&format!("values[{index}][{key}]"), value, &names::label_value(value)));
         }
-        match &wrong[..] {
+        match &errors[..] {
             [] => Ok(Self { key: key.to_owned(), operator, values }),
             [only] => Err(SelectorError(only.clone())),
-            _ => Err(SelectorError(format!("[{}]", wrong.join(", ")))),
+            _ => Err(SelectorError(format!("[{}]", errors.join(", ")))),
         }
     }
 
-    /// A condition of a map selector, which was validated when it was stored.
+    /// Skips validation: map selectors were validated when they were stored.
     pub(super) fn equals(key: &str, value: &str) -> Self {
         Self { key: key.to_owned(), operator: Operator::Equals, values: vec![value.to_owned()] }
     }
 
-    /// The label that is looked at.
     #[must_use]
     pub fn key(&self) -> &str {
         &self.key
     }
 
-    /// How it is compared.
     #[must_use]
     pub const fn operator(&self) -> Operator {
         self.operator
     }
 
-    /// What it is compared with.
     #[must_use]
     pub fn values(&self) -> &[String] {
         &self.values
     }
 
-    /// Whether `labels` fulfil it.
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {
         let label = labels.get(&self.key);
@@ -92,8 +87,8 @@ impl Requirement {
             Operator::NotIn | Operator::NotEquals => !listed(),
             Operator::Exists => label.is_some(),
             Operator::DoesNotExist => label.is_none(),
-            Operator::GreaterThan => self.integers(label).is_some_and(|(held, bound)| held > bound),
-            Operator::LessThan => self.integers(label).is_some_and(|(held, bound)| held < bound),
+            Operator::GreaterThan => self.integers(label).is_some_and(|(actual, bound)| actual > bound),
+            Operator::LessThan => self.integers(label).is_some_and(|(actual, bound)| actual < bound),
         }
     }
 
@@ -102,8 +97,7 @@ impl Requirement {
     }
 }
 
-/// What is wrong with the number of values.
-fn wrong_count(operator: Operator, values: &[String]) -> Option<String> {
+fn value_count_error(operator: Operator, values: &[String]) -> Option<String> {
     let (fits, message) = match operator {
         Operator::In | Operator::NotIn => {
             (!values.is_empty(), "for 'in', 'notin' operators, values set can't be empty")
@@ -119,13 +113,13 @@ fn wrong_count(operator: Operator, values: &[String]) -> Option<String> {
         }
     };
     (!fits).then(|| {
-        let shown = if values.is_empty() { "null".into() } else { serde_json::json!(values).to_string() };
-        format!("values: Invalid value: {shown}: {message}")
+        let printed = if values.is_empty() { "null".into() } else { serde_json::json!(values).to_string() };
+        format!("values: Invalid value: {printed}: {message}")
     })
 }
 
-pub(super) fn invalid(field: &str, value: &str, wrong: &[String]) -> Option<String> {
-    (!wrong.is_empty()).then(|| format!("{field}: Invalid value: {value:?}: {}", wrong.join("; ")))
+pub(super) fn invalid_value_error(field: &str, value: &str, errors: &[String]) -> Option<String> {
+    (!errors.is_empty()).then(|| format!("{field}: Invalid value: {value:?}: {}", errors.join("; ")))
 }
 
 impl fmt::Display for Requirement {

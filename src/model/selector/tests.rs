@@ -1,4 +1,4 @@
-//! What selector reads and writes, case by case.
+//! Tests of label selector parsing, formatting and matching.
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelectorRequirement;
 use proptest::prelude::*;
@@ -9,7 +9,7 @@ fn labels(pairs: &[(&str, &str)]) -> Labels {
     pairs.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned())).collect()
 }
 
-fn refused(text: &str) -> String {
+fn parse_error(text: &str) -> String {
     Selector::parse(text).unwrap_err().to_string()
 }
 
@@ -28,15 +28,19 @@ fn texts_print_sorted_and_select() {
 
 #[test]
 fn errors_are_those_of_apimachinery() {
-    assert_eq!(refused("a in (b"), "unable to parse requirement: found '', expected: ',' or ')'");
-    assert_eq!(refused("a in b"), "unable to parse requirement: found 'b' expected: '('");
-    assert_eq!(refused("a,"), "found '', expected: identifier after ','");
-    assert_eq!(refused("=a"), "found '=', expected: !, identifier, or 'end of string'");
-    assert_eq!(refused("a b"), "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt");
-    assert_eq!(refused("a=b c"), "found 'c', expected: ',' or 'end of string'");
-    assert_eq!(refused("!a=b"), "found '=', expected: ',' or 'end of string'");
-    assert!(refused("a_=b").starts_with("unable to parse requirement: <nil>: Invalid value: \"a_\": name part must"));
-    assert!(refused("a=b_").starts_with("unable to parse requirement: values[0][a]: Invalid value: \"b_\": a valid"));
+    assert_eq!(parse_error("a in (b"), "unable to parse requirement: found '', expected: ',' or ')'");
+    assert_eq!(parse_error("a in b"), "unable to parse requirement: found 'b' expected: '('");
+    assert_eq!(parse_error("a,"), "found '', expected: identifier after ','");
+    assert_eq!(parse_error("=a"), "found '=', expected: !, identifier, or 'end of string'");
+    assert_eq!(parse_error("a b"), "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt");
+    assert_eq!(parse_error("a=b c"), "found 'c', expected: ',' or 'end of string'");
+    assert_eq!(parse_error("!a=b"), "found '=', expected: ',' or 'end of string'");
+    assert!(
+        parse_error("a_=b").starts_with("unable to parse requirement: <nil>: Invalid value: \"a_\": name part must")
+    );
+    assert!(
+        parse_error("a=b_").starts_with("unable to parse requirement: values[0][a]: Invalid value: \"b_\": a valid")
+    );
 }
 
 #[test]

@@ -1,13 +1,13 @@
-//! JSON to Rust types, through the one reader by which all of them are read: its code is made anew for every type that it reads,
-//! and there are more than a thousand. It tells where something is wrong, and collects the fields that nobody knows.
+//! The single serde `Deserializer` from JSON values to API types. It reports the path of an error and collects unknown fields.
+//! There is only one because every deserializer is monomorphized for more than a thousand types.
 //!
-//! Faults are told in the words of `serde_json`, from which those of Go are made.
+//! Error messages are those of `serde_json`, from which Go's messages are derived.
 //!
-//! Reading order: `reader` takes a value, `parts` what is in it, `name` the names of fields, `variant` a choice; `place` tells where.
+//! Reading order: `reader` (values), `access` (lists and maps), `key` (map keys), `variant` (enums), `location` (paths).
 
-mod name;
-mod parts;
-mod place;
+mod access;
+mod key;
+mod location;
 mod reader;
 #[cfg(test)]
 mod tests;
@@ -18,27 +18,21 @@ use std::cell::RefCell;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use self::place::{Place, Step};
+use self::location::{Location, Step};
 use self::reader::Reader;
 use super::decode::DecodeError;
 
-/// Reads a value as a `T`; the paths of fields that `T` does not have are added to `unknown`.
-///
-/// # Errors
-/// Where something is wrong, what was found there, and what was expected.
+/// Deserializes a `T`; the paths of unknown fields are added to `unknown`.
 pub fn read<T: DeserializeOwned>(value: Value, unknown: &mut Vec<String>) -> Result<T, DecodeError> {
     let seen = RefCell::default();
-    let place = Place { above: None, step: Step::Field("") };
-    let result = T::deserialize(Reader { value, place: &place, unknown: &seen });
+    let location = Location { parent: None, step: Step::Field("") };
+    let result = T::deserialize(Reader { value, location: &location, unknown: &seen });
     unknown.append(&mut seen.into_inner());
     result
 }
 
-/// Reads a value as a `T`, whatever fields else it has. Use it instead of that of `serde_json`, which would be another reader of
-/// every type.
-///
-/// # Errors
-/// As [`read`].
+/// Like [`read`], ignoring unknown fields. Use this instead of `serde_json::from_value`, which would instantiate every type's
+/// deserialization code a second time.
 pub fn from_value<T: DeserializeOwned>(value: Value) -> Result<T, DecodeError> {
     read(value, &mut Vec::new())
 }

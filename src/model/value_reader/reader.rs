@@ -1,4 +1,4 @@
-//! A value that is read: a text, a number, a list, an object.
+//! The serde `Deserializer` for one JSON value.
 
 use std::cell::RefCell;
 
@@ -6,21 +6,20 @@ use serde::de::{self, Deserializer, Unexpected, Visitor};
 use serde::forward_to_deserialize_any;
 use serde_json::{Number, Value};
 
-use super::parts::{Fields, Items};
-use super::place::{Place, found};
+use super::access::{ArrayAccess, ObjectAccess};
+use super::location::{Location, unexpected};
 use super::variant::Variant;
 use crate::decode::DecodeError;
 
-/// A value that is about to be read.
 pub(super) struct Reader<'p> {
     pub(super) value: Value,
-    pub(super) place: &'p Place<'p>,
+    pub(super) location: &'p Location<'p>,
     pub(super) unknown: &'p RefCell<Vec<String>>,
 }
 
 impl Reader<'_> {
     fn mismatch(&self, expected: &dyn de::Expected) -> DecodeError {
-        de::Error::invalid_type(found(&self.value), expected)
+        de::Error::invalid_type(unexpected(&self.value), expected)
     }
 
     fn number<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
@@ -30,17 +29,17 @@ impl Reader<'_> {
         }
     }
 
-    fn items(&mut self, expected: &dyn de::Expected) -> Result<Items<'_>, DecodeError> {
+    fn items(&mut self, expected: &dyn de::Expected) -> Result<ArrayAccess<'_>, DecodeError> {
         match self.value.take() {
-            Value::Array(items) => Ok(Items::new(items, self.place, self.unknown)),
-            other => Err(de::Error::invalid_type(found(&other), expected)),
+            Value::Array(items) => Ok(ArrayAccess::new(items, self.location, self.unknown)),
+            other => Err(de::Error::invalid_type(unexpected(&other), expected)),
         }
     }
 
-    fn fields(&mut self, expected: &dyn de::Expected) -> Result<Fields<'_>, DecodeError> {
+    fn fields(&mut self, expected: &dyn de::Expected) -> Result<ObjectAccess<'_>, DecodeError> {
         match self.value.take() {
-            Value::Object(fields) => Ok(Fields::new(fields, self.place, self.unknown)),
-            other => Err(de::Error::invalid_type(found(&other), expected)),
+            Value::Object(fields) => Ok(ObjectAccess::new(fields, self.location, self.unknown)),
+            other => Err(de::Error::invalid_type(unexpected(&other), expected)),
         }
     }
 }
@@ -61,8 +60,8 @@ macro_rules! read_numbers {
     )+ };
 }
 
-/// Each method calls no more of a visitor than the type that it reads may need: what is called is compiled. For the same reason
-/// what does not depend on the type stands in functions of its own, and `match` is used where `?` would convert the error.
+/// To limit monomorphized code, each method calls only the visitor methods that it needs, type-independent work is in separate
+/// functions, and `match` replaces `?`, which would add an error conversion.
 impl<'de> Deserializer<'de> for Reader<'_> {
     type Error = DecodeError;
 
@@ -124,8 +123,8 @@ impl<'de> Deserializer<'de> for Reader<'_> {
             Err(error) => return Err(error),
         };
         match visitor.visit_seq(&mut items) {
-            Ok(read) if items.is_read() => Ok(read),
-            Ok(_) => Err(items.too_many()),
+            Ok(read) if items.is_exhausted() => Ok(read),
+            Ok(_) => Err(items.trailing_elements_error()),
             Err(error) => Err(error),
         }
     }
@@ -136,8 +135,8 @@ impl<'de> Deserializer<'de> for Reader<'_> {
             Err(error) => return Err(error),
         };
         match visitor.visit_map(&mut fields) {
-            Ok(read) if fields.is_read() => Ok(read),
-            Ok(_) => Err(fields.too_many()),
+            Ok(read) if fields.is_exhausted() => Ok(read),
+            Ok(_) => Err(fields.trailing_elements_error()),
             Err(error) => Err(error),
         }
     }
@@ -166,13 +165,13 @@ impl<'de> Deserializer<'de> for Reader<'_> {
                     _ => return Err(de::Error::invalid_value(Unexpected::Map, &"map with a single key")),
                 }
             }
-            other => return Err(de::Error::invalid_type(found(&other), &"string or map")),
+            other => return Err(de::Error::invalid_type(unexpected(&other), &"string or map")),
         };
-        visitor.visit_enum(Variant { name: &name, content, place: self.place, unknown: self.unknown })
+        visitor.visit_enum(Variant { name: &name, content, location: self.location, unknown: self.unknown })
     }
 
     fn deserialize_ignored_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, DecodeError> {
-        self.unknown.borrow_mut().push(self.place.to_string());
+        self.unknown.borrow_mut().push(self.location.to_string());
         visitor.visit_unit()
     }
 }

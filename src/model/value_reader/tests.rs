@@ -1,4 +1,4 @@
-//! What is read, and what is said of what cannot be.
+//! Tests of the deserializer and its error messages.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -19,19 +19,19 @@ enum Probe {
     Pair(i64, bool),
 }
 
-fn told<T: DeserializeOwned + fmt::Debug>(value: Value) -> String {
+fn error_for<T: DeserializeOwned + fmt::Debug>(value: Value) -> String {
     from_value::<T>(value).unwrap_err().to_string()
 }
 
 #[test]
-fn a_fault_is_told_with_its_place_and_unknown_fields_with_theirs() {
+fn errors_and_unknown_fields_are_reported_with_their_paths() {
     let pod = |container: Value| json!({"metadata": {"name": "a"}, "spec": {"containers": [{"name": "b"}, container]}});
     let wrong = pod(json!({"name": "c", "env": [{"name": "d", "value": 1.5}]}));
     assert_eq!(
-        told::<Pod>(wrong),
+        error_for::<Pod>(wrong),
         "spec.containers[1].env[0].value: invalid type: floating point `1.5`, expected a string"
     );
-    assert_eq!(told::<Pod>(json!(null)), "invalid type: null, expected Pod");
+    assert_eq!(error_for::<Pod>(json!(null)), "invalid type: null, expected Pod");
     let mut unknown = Vec::new();
     let strange = pod(json!({"name": "c", "prots": [{"port": 1}], "resources": {"limit": {}}}));
     read::<Pod>(strange, &mut unknown).unwrap();
@@ -39,7 +39,7 @@ fn a_fault_is_told_with_its_place_and_unknown_fields_with_theirs() {
 }
 
 #[test]
-fn each_form_of_a_choice_is_read_as_serde_json_reads_it() {
+fn enums_deserialize_as_in_serde_json() {
     let all = json!(["none", {"port": 80}, {"http": {"path": "/"}}, {"pair": [-1, true]}]);
     let expected = [Probe::None, Probe::Port(80), Probe::Http { path: "/".into() }, Probe::Pair(-1, true)];
     assert_eq!(from_value::<Vec<Probe>>(all).unwrap(), expected);
@@ -59,8 +59,11 @@ fn each_form_of_a_choice_is_read_as_serde_json_reads_it() {
 }
 
 #[test]
-fn names_may_be_numbers() {
+fn map_keys_may_be_numbers() {
     let ports: BTreeMap<u16, String> = from_value(json!({"80": "web", "443": "tls"})).unwrap();
     assert_eq!(ports.into_keys().collect::<Vec<_>>(), [80, 443]);
-    assert_eq!(told::<BTreeMap<u16, String>>(json!({"web": "80"})), "web: invalid type: string \"web\", expected u16");
+    assert_eq!(
+        error_for::<BTreeMap<u16, String>>(json!({"web": "80"})),
+        "web: invalid type: string \"web\", expected u16"
+    );
 }

@@ -1,20 +1,20 @@
-//! Enums: one of several things.
+//! Deserialization of externally tagged enums.
 
 use std::cell::RefCell;
 
 use serde::de::{self, DeserializeSeed, Deserializer, EnumAccess, Unexpected, VariantAccess, Visitor};
 use serde_json::Value;
 
-use super::name::Name;
-use super::place::{Place, Step, found};
+use super::key::KeyDeserializer;
+use super::location::{Location, Step, unexpected};
 use super::reader::Reader;
 use crate::decode::DecodeError;
 
-/// One of several things that a value may be: `name`, or `name: content`.
+/// An enum variant: `name`, or `name: content`.
 pub(super) struct Variant<'p> {
     pub(super) name: &'p str,
     pub(super) content: Option<Value>,
-    pub(super) place: &'p Place<'p>,
+    pub(super) location: &'p Location<'p>,
     pub(super) unknown: &'p RefCell<Vec<String>>,
 }
 
@@ -23,7 +23,7 @@ impl<'de> EnumAccess<'de> for Variant<'_> {
     type Variant = Self;
 
     fn variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<(T::Value, Self), DecodeError> {
-        let variant = seed.deserialize(Name(self.name))?;
+        let variant = seed.deserialize(KeyDeserializer(self.name))?;
         Ok((variant, self))
     }
 }
@@ -38,8 +38,8 @@ impl Variant<'_> {
         let Some(value) = self.content else {
             return Err(de::Error::invalid_type(Unexpected::UnitVariant, &expected));
         };
-        let place = self.place.below(Step::Field(self.name));
-        read(Reader { value, place: &place, unknown: self.unknown }).map_err(|error| error.at(&place))
+        let location = self.location.child(Step::Field(self.name));
+        read(Reader { value, location: &location, unknown: self.unknown }).map_err(|error| error.at(&location))
     }
 }
 
@@ -49,7 +49,7 @@ impl<'de> VariantAccess<'de> for Variant<'_> {
     fn unit_variant(self) -> Result<(), DecodeError> {
         match self.content {
             None | Some(Value::Null) => Ok(()),
-            Some(content) => Err(de::Error::invalid_type(found(&content), &"unit variant")),
+            Some(content) => Err(de::Error::invalid_type(unexpected(&content), &"unit variant")),
         }
     }
 

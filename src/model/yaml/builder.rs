@@ -1,20 +1,21 @@
-//! From the parser's events to a value and the places of its parts.
+//! Builds a JSON value and its source spans from YAML parser events.
 
 use std::collections::BTreeMap;
 
 use granit_parser::{Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle};
 use serde_json::{Map, Value};
 
-use super::error::{Open, Problem, ReadError};
+use super::error::{Collection, ReadError, ScanFailure};
 use super::resolve;
 use super::span::{Children, Place, Span, Spans};
 use super::{Document, Duplicate};
 
-/// More values than this out of aliases are an attack (kubectl's limit depends on the size; ours is on its safe side).
+/// Limit on values produced by alias expansion, against alias bombs. kubectl's limit depends on the document size; this one
+/// errs on the safe side.
 const ALIASED_MAX: usize = 100_000;
 
-/// No collection is nested deeper. goyaml takes 10,000 levels; ours is what the reader of JSON takes, which is more than any object has,
-/// and what a stack holds.
+/// Nesting limit. goyaml allows 10,000 levels; this is the JSON parser's limit, which is enough for any object and fits on the
+/// stack.
 const DEPTH_MAX: usize = 128;
 
 /// A value under construction.
@@ -22,8 +23,8 @@ const DEPTH_MAX: usize = 128;
 struct Node {
     value: Value,
     spans: Spans,
-    /// How many values it holds, itself included.
-    weight: usize,
+    /// The number of values in the subtree, including its root.
+    value_count: usize,
     /// An unquoted `<<`.
     is_merge: bool,
 }
@@ -40,25 +41,28 @@ pub(super) struct Builder<'t> {
     aliased: usize,
     /// Keys and indices that lead to the value being read.
     path: Vec<String>,
-    /// The collections around it.
-    open: Vec<Open>,
+    /// The enclosing collections, innermost last.
+    open: Vec<Collection>,
 }
 
 impl<'t> Builder<'t> {
-    /// The document in `text`, which begins at `start` of the file; nothing if it is empty.
+    /// Parses `text`, which begins at `start` in the file; `None` if the document is empty.
     pub(super) fn read(text: &'t str, start: Place) -> Result<Option<Document>, ReadError> {
-        if let Some((offset, _)) = text.char_indices().find(|(_, letter)| is_control(*letter)) {
-            let inside = Place::at(text, offset);
-            return Err(ReadError::yaml(shifted(start, inside), "yaml: control characters are not allowed"));
+        if let Some((offset, _)) = text.char_indices().find(|(_, ch)| is_control(*ch)) {
+            let relative = Place::at(text, offset);
+            return Err(ReadError::yaml(to_file_position(start, relative), "yaml: control characters are not allowed"));
         }
         if let Some(indented) = leading_tab(text) {
-            let place = shifted(start, Place::at(text, indented));
-            let shown = if place.line == start.line {
+            let place = to_file_position(start, Place::at(text, indented));
+            let line_prefix = if place.line == start.line {
                 String::new()
             } else {
                 format!("line {}: ", place.line - start.line + 1)
             };
-            return Err(ReadError::yaml(place, format!("yaml: {shown}found character that cannot start any token")));
+            return Err(ReadError::yaml(
+                place,
+                format!("yaml: {line_prefix}found character that cannot start any token"),
+            ));
         }
         let options = granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
@@ -82,14 +86,14 @@ impl<'t> Builder<'t> {
     fn next(&mut self) -> Result<(Event<'t>, Marked), ReadError> {
         match self.parser.next() {
             Some(Ok(next)) => Ok(next),
-            Some(Err(error)) => Err(self.refuse(&error)),
+            Some(Err(error)) => Err(self.scan_error(&error)),
             None => Ok((Event::StreamEnd, Marked::default())),
         }
     }
 
-    fn refuse(&self, error: &ScanError) -> ReadError {
-        let place = self.place(error.marker());
-        let problem = Problem {
+    fn scan_error(&self, error: &ScanError) -> ReadError {
+        let place = self.position(error.marker());
+        let problem = ScanFailure {
             kind: error.kind(),
             info: error.info(),
             text: self.text,
@@ -101,7 +105,7 @@ impl<'t> Builder<'t> {
     }
 
     fn node(&mut self, event: Event<'t>, marked: Marked) -> Result<Node, ReadError> {
-        let span = Span { start: self.place(&marked.start), end: self.place(&marked.end) };
+        let span = Span { start: self.position(&marked.start), end: self.position(&marked.end) };
         self.decoded += 1;
         if self.open.len() > DEPTH_MAX {
             return Err(ReadError::yaml(span.start, format!("yaml: exceeded max depth of {DEPTH_MAX}")));
@@ -115,14 +119,22 @@ impl<'t> Builder<'t> {
                 let value = resolve::scalar(&text, style, tag.as_deref());
                 let value = value.map_err(|message| ReadError::yaml(span.start, message))?;
                 let is_merge = style == ScalarStyle::Plain && text == "<<";
-                (Node { value, spans: Spans::of(span, Children::None), weight: 1, is_merge }, anchor)
+                (Node { value, spans: Spans::new(span, Children::None), value_count: 1, is_merge }, anchor)
             }
             Event::SequenceStart(style, anchor, _) => {
-                self.open.push(if style == StructureStyle::Flow { Open::FlowSequence } else { Open::BlockSequence });
+                self.open.push(if style == StructureStyle::Flow {
+                    Collection::FlowSequence
+                } else {
+                    Collection::BlockSequence
+                });
                 (self.sequence(span)?, anchor)
             }
             Event::MappingStart(style, anchor, _) => {
-                self.open.push(if style == StructureStyle::Flow { Open::FlowMapping } else { Open::BlockMapping });
+                self.open.push(if style == StructureStyle::Flow {
+                    Collection::FlowMapping
+                } else {
+                    Collection::BlockMapping
+                });
                 (self.mapping(span)?, anchor)
             }
             _ => return Err(ReadError::yaml(span.start, "yaml: did not find expected node content")),
@@ -138,47 +150,47 @@ impl<'t> Builder<'t> {
             let name = self.source(span).trim_start_matches('*');
             return Err(ReadError::yaml(span.start, format!("yaml: anchor '{name}' value contains itself")));
         };
-        self.decoded += node.weight;
-        self.aliased += node.weight;
+        self.decoded += node.value_count;
+        self.aliased += node.value_count;
         // goyaml allows 99 % at this size.
         let mostly_aliased = self.decoded > 1000 && self.aliased > 100 && self.aliased * 100 > self.decoded * 99;
         if mostly_aliased || self.aliased > ALIASED_MAX {
             return Err(ReadError::yaml(span.start, "yaml: document contains excessive aliasing"));
         }
-        // The value is shown where the alias stands.
+        // The expanded value gets the span of the alias.
         let spans = Spans { value: span, ..node.spans.clone() };
         Ok(Node { spans, is_merge: false, ..node.clone() })
     }
 
     fn sequence(&mut self, opened: Span) -> Result<Node, ReadError> {
-        let (mut values, mut spans, mut weight, mut end) = (Vec::new(), Vec::new(), 1, opened.end);
+        let (mut values, mut spans, mut value_count, mut end) = (Vec::new(), Vec::new(), 1, opened.end);
         loop {
             let (event, marked) = self.next()?;
             if matches!(event, Event::SequenceEnd) {
                 self.open.pop();
-                let span = Span { start: opened.start, end: self.closed(&marked, end) };
-                let spans = Spans::of(span, Children::Sequence(spans));
-                return Ok(Node { value: Value::Array(values), spans, weight, is_merge: false });
+                let span = Span { start: opened.start, end: self.collection_end(&marked, end) };
+                let spans = Spans::new(span, Children::Sequence(spans));
+                return Ok(Node { value: Value::Array(values), spans, value_count, is_merge: false });
             }
             self.path.push(values.len().to_string());
             let item = self.node(event, marked)?;
             self.path.pop();
             end = item.spans.value.end;
-            weight += item.weight;
+            value_count += item.value_count;
             values.push(item.value);
             spans.push(item.spans);
         }
     }
 
     fn mapping(&mut self, opened: Span) -> Result<Node, ReadError> {
-        let (mut values, mut spans, mut weight, mut end) = (Map::new(), Vec::new(), 1, opened.end);
+        let (mut values, mut spans, mut value_count, mut end) = (Map::new(), Vec::new(), 1, opened.end);
         loop {
             let (event, marked) = self.next()?;
             if matches!(event, Event::MappingEnd) {
                 self.open.pop();
-                let span = Span { start: opened.start, end: self.closed(&marked, end) };
-                let spans = Spans::of(span, Children::Mapping(spans));
-                return Ok(Node { value: Value::Object(values), spans, weight, is_merge: false });
+                let span = Span { start: opened.start, end: self.collection_end(&marked, end) };
+                let spans = Spans::new(span, Children::Mapping(spans));
+                return Ok(Node { value: Value::Object(values), spans, value_count, is_merge: false });
             }
             let key = self.node(event, marked)?;
             let name = if key.is_merge { Ok(String::new()) } else { key_text(&key.value) };
@@ -188,14 +200,14 @@ impl<'t> Builder<'t> {
             let pointer = self.pointer();
             self.path.pop();
             end = item.spans.value.end;
-            weight += key.weight + item.weight;
+            value_count += key.value_count + item.value_count;
             if key.is_merge {
                 merge(item, &mut values, &mut spans)?;
                 continue;
             }
             let name = name.map_err(|kind| bad_key(kind, &key, &item.value))?;
             let again = key.spans.value;
-            // A key that a merge brought in may be overridden in silence.
+            // Overriding a key that came from `<<` is not a duplicate.
             let before = spans.iter().find(|(known, spans): &&(String, Spans)| *known == name && spans.key.is_some());
             if let Some(first) = before.and_then(|(_, spans)| spans.key) {
                 self.duplicates.push(Duplicate { pointer, first, again });
@@ -210,18 +222,18 @@ impl<'t> Builder<'t> {
         self.path.iter().map(|step| format!("/{}", step.replace('~', "~0").replace('/', "~1"))).collect()
     }
 
-    /// Where a collection ends: behind its bracket, or behind its last part.
-    fn closed(&self, marked: &Marked, last: Place) -> Place {
-        if marked.is_empty() { last } else { self.place(&marked.end) }
+    /// After the closing bracket of a flow collection, or after the last entry of a block collection.
+    fn collection_end(&self, marked: &Marked, last: Place) -> Place {
+        if marked.is_empty() { last } else { self.position(&marked.end) }
     }
 
-    fn place(&self, marker: &Marker) -> Place {
-        let inside = Place {
+    fn position(&self, marker: &Marker) -> Place {
+        let relative = Place {
             line: marker.line().max(1),
             column: marker.col() + 1,
             offset: marker.byte_offset().unwrap_or_default(),
         };
-        shifted(self.start, inside)
+        to_file_position(self.start, relative)
     }
 
     fn source(&self, span: Span) -> &'t str {
@@ -230,12 +242,12 @@ impl<'t> Builder<'t> {
     }
 }
 
-/// A place inside a part, counted in the whole file.
-const fn shifted(start: Place, inside: Place) -> Place {
-    Place { line: start.line + inside.line - 1, column: inside.column, offset: start.offset + inside.offset }
+/// Converts a position in the part that begins at `start` to a position in the file.
+const fn to_file_position(start: Place, relative: Place) -> Place {
+    Place { line: start.line + relative.line - 1, column: relative.column, offset: start.offset + relative.offset }
 }
 
-/// Where a tab stands in front of the first content; the parser in use would take it for a blank.
+/// The offset of a tab that indents the first content line; `granit_parser` would accept it as whitespace.
 fn leading_tab(text: &str) -> Option<usize> {
     let mut lines = text.split_inclusive('\n').scan(0, |next, line| {
         let at = *next;
@@ -247,11 +259,11 @@ fn leading_tab(text: &str) -> Option<usize> {
     blanks.find('\t').map(|tab| at + tab)
 }
 
-fn is_control(letter: char) -> bool {
-    letter.is_control() && !matches!(letter, '\t' | '\n' | '\r' | '\u{85}')
+fn is_control(ch: char) -> bool {
+    ch.is_control() && !matches!(ch, '\t' | '\n' | '\r' | '\u{85}')
 }
 
-/// What a key may not be.
+/// Key types that JSON cannot represent.
 #[derive(Clone, Copy)]
 enum BadKey {
     Null,
@@ -292,20 +304,20 @@ fn go_syntax(value: &Value) -> String {
     }
 }
 
-/// Brings the pairs of `<<` in. They override what came before, and of several the first wins, as in goyaml.v2.
+/// Applies a `<<` merge key. As in goyaml.v2, merged pairs override earlier ones, and the first of several sources wins.
 fn merge(node: Node, values: &mut Map<String, Value>, spans: &mut Vec<(String, Spans)>) -> Result<(), ReadError> {
     let place = node.spans.value.start;
     let sources = match (node.value, node.spans.children) {
-        (Value::Array(items), Children::Sequence(places)) => items.into_iter().zip(places).rev().collect(),
-        (value, children) => vec![(value, Spans::of(node.spans.value, children))],
+        (Value::Array(items), Children::Sequence(item_spans)) => items.into_iter().zip(item_spans).rev().collect(),
+        (value, children) => vec![(value, Spans::new(node.spans.value, children))],
     };
     for source in sources {
-        let (Value::Object(pairs), Children::Mapping(places)) = (source.0, source.1.children) else {
+        let (Value::Object(pairs), Children::Mapping(pair_spans)) = (source.0, source.1.children) else {
             let message = "yaml: map merge requires map or sequence of maps as the value";
             return Err(ReadError::yaml(place, message));
         };
         values.extend(pairs);
-        spans.extend(places.into_iter().map(|(name, place)| (name, Spans { key: None, ..place })));
+        spans.extend(pair_spans.into_iter().map(|(name, child_spans)| (name, Spans { key: None, ..child_spans })));
     }
     Ok(())
 }

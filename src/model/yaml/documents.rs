@@ -1,6 +1,6 @@
-//! Where one document ends and the next begins.
+//! Splitting of a multi-document YAML stream.
 //!
-//! kubectl cuts the text at lines of three dashes before any YAML is parsed, and reads the first document of each piece.
+//! kubectl splits the text at `---` lines before parsing any YAML, and reads the first document of each part.
 
 use super::Document;
 use super::builder::Builder;
@@ -16,11 +16,11 @@ struct Part<'t> {
 }
 
 pub(super) fn read(text: &str) -> Result<Vec<Document>, ReadError> {
-    let documents = parts(text)?.into_iter().map(|part| Builder::read(part.text, part.start));
+    let documents = split_parts(text)?.into_iter().map(|part| Builder::read(part.text, part.start));
     documents.filter_map(Result::transpose).collect()
 }
 
-fn parts(text: &str) -> Result<Vec<Part<'_>>, ReadError> {
+fn split_parts(text: &str) -> Result<Vec<Part<'_>>, ReadError> {
     let mut parts = Vec::new();
     let (mut start, mut here) = (Place::START, Place::START);
     for line in text.split_inclusive('\n') {

@@ -1,29 +1,28 @@
-//! What is wrong with a text, in the words of kubectl.
+//! YAML parse errors with kubectl's messages.
 
 use granit_parser::ErrorKind;
 
 use super::span::Place;
 
-/// Why a text could not be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("error parsing {file}: {message}")]
 pub struct ReadError {
     /// The file, or `STDIN`.
     pub file: String,
-    /// Where, counted in the whole file. kubectl's own line, within `message`, counts from the last `---`, and is one
-    /// less for mistakes of structure.
+    /// The position in the whole file. The line number inside `message` is kubectl's: it counts from the last `---` and is one
+    /// less for structural errors.
     pub place: Place,
     /// What kubectl says after the name of the file.
     pub message: String,
 }
 
 impl ReadError {
-    /// A mistake that goyaml reports with these words.
+    /// An error from goyaml, with kubectl's prefix.
     pub(super) fn yaml(place: Place, message: impl AsRef<str>) -> Self {
         Self::plain(place, format!("error converting YAML to JSON: {}", message.as_ref()))
     }
 
-    /// A mistake that is reported as it is.
+    /// An error without a prefix.
     pub(super) fn plain(place: Place, message: String) -> Self {
         Self { file: String::new(), place, message }
     }
@@ -32,46 +31,46 @@ impl ReadError {
         Self { file: file.to_owned(), ..self }
     }
 
-    /// What the parser found, said as libyaml says it.
-    pub(super) fn scan(problem: &Problem<'_>, place: Place) -> Self {
-        let (words, line) = problem.told();
+    /// Translates a parser error to libyaml's message.
+    pub(super) fn scan(failure: &ScanFailure<'_>, place: Place) -> Self {
+        let (message, line) = failure.libyaml_message();
         // libyaml counts lines from 0 and leaves the first one out.
-        let shown = if line == 0 { String::new() } else { format!("line {line}: ") };
-        Self::yaml(place, format!("yaml: {shown}{words}"))
+        let line_prefix = if line == 0 { String::new() } else { format!("line {line}: ") };
+        Self::yaml(place, format!("yaml: {line_prefix}{message}"))
     }
 }
 
-/// The collection inside which a mistake was found.
+/// The type of the collection being parsed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Open {
+pub(super) enum Collection {
     BlockSequence,
     BlockMapping,
     FlowSequence,
     FlowMapping,
 }
 
-/// A mistake and what libyaml's words for it depend on.
-pub(super) struct Problem<'t> {
+/// A parser error, with the context needed to choose libyaml's message.
+pub(super) struct ScanFailure<'t> {
     pub(super) kind: &'t ErrorKind,
-    /// What the parser calls it.
+    /// The message of `granit_parser`.
     pub(super) info: String,
-    /// The document, and where in it the mistake stands; lines from 0.
+    /// The document; `line` (0-based) and `offset` locate the error in it.
     pub(super) text: &'t str,
     pub(super) line: usize,
     pub(super) offset: usize,
-    pub(super) open: Option<Open>,
+    pub(super) open: Option<Collection>,
 }
 
-/// A token cannot be cut; libyaml's scanner counts its line up by one.
+/// A scanner error; for these libyaml adds one to the line number.
 const FOUND_CHARACTER: &str = "found character that cannot start any token";
 const FOUND_TAB: &str = "found a tab character that violates indentation";
 const NO_NODE: &str = "did not find expected node content";
 
-impl Problem<'_> {
-    /// The words, and the number that kubectl prints.
-    fn told(&self) -> (&str, usize) {
-        let scanner = |words| (words, if self.line == 0 { 0 } else { self.line + 1 });
-        let parser = |words| (words, self.line);
+impl ScanFailure<'_> {
+    /// The message and the line number that kubectl prints.
+    fn libyaml_message(&self) -> (&str, usize) {
+        let scanner = |message| (message, if self.line == 0 { 0 } else { self.line + 1 });
+        let parser = |message| (message, self.line);
         match self.kind {
             ErrorKind::SimpleKeyExpected | ErrorKind::InvalidSimpleKey => {
                 ("could not find expected ':'", self.next_token_line() + 1)
@@ -115,13 +114,13 @@ impl Problem<'_> {
         }
     }
 
-    /// What the innermost collection would have needed.
+    /// The message for an unexpected token in the innermost collection.
     const fn expected(&self) -> &'static str {
         match self.open {
-            Some(Open::BlockSequence) => "did not find expected '-' indicator",
-            Some(Open::FlowSequence) => "did not find expected ',' or ']'",
-            Some(Open::FlowMapping) => "did not find expected ',' or '}'",
-            Some(Open::BlockMapping) | None => "did not find expected key",
+            Some(Collection::BlockSequence) => "did not find expected '-' indicator",
+            Some(Collection::FlowSequence) => "did not find expected ',' or ']'",
+            Some(Collection::FlowMapping) => "did not find expected ',' or '}'",
+            Some(Collection::BlockMapping) | None => "did not find expected key",
         }
     }
 

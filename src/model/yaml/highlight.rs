@@ -1,20 +1,19 @@
-//! A text of YAML cut into pieces that a screen colours. It works line by line, so it also serves while someone types.
+//! YAML syntax highlighting. It works line by line, so it also handles incomplete input during editing.
 
 use std::ops::Range;
 
 use super::resolve;
 
-/// What a piece of the text is.
+/// The syntax class of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Class {
-    /// The word before a colon.
+    /// A mapping key.
     Key,
     /// Text, quoted or not.
     String,
-    /// A number.
     Number,
     /// True, false and null in all their spellings.
-    Word,
+    Keyword,
     /// From `#` to the end of the line.
     Comment,
     /// Dashes, colons, brackets, commas, block indicators.
@@ -23,40 +22,38 @@ pub enum Class {
     Anchor,
 }
 
-/// A piece and where it stands, in bytes. Blanks belong to no piece.
+/// A token and its byte range. Whitespace between tokens is not covered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Piece {
-    /// What it is.
     pub class: Class,
-    /// Where it stands.
     pub bytes: Range<usize>,
 }
 
-/// Cuts `text` into pieces, in order.
+/// Tokenizes `text`.
 #[must_use]
 pub fn highlight(text: &str) -> Vec<Piece> {
-    let mut painter = Painter { text, at: 0, pieces: Vec::new(), block: None, depth: 0 };
+    let mut highlighter = Highlighter { text, at: 0, pieces: Vec::new(), block: None, depth: 0 };
     let mut start = 0;
     for line in text.split_inclusive('\n') {
-        painter.at = start;
-        painter.line(start + line.trim_end().len());
+        highlighter.at = start;
+        highlighter.line(start + line.trim_end().len());
         start += line.len();
     }
-    painter.pieces
+    highlighter.pieces
 }
 
-struct Painter<'t> {
+struct Highlighter<'t> {
     text: &'t str,
     at: usize,
     pieces: Vec<Piece>,
-    /// Indentation of the line that opened a block of text (`|`, `>`).
+    /// Indentation of the line that opened a block scalar (`|`, `>`).
     block: Option<usize>,
     /// Open flow brackets.
     depth: usize,
 }
 
-impl Painter<'_> {
-    /// Paints from `at` up to `end`, the end of the line without blanks.
+impl Highlighter<'_> {
+    /// Tokenizes from `at` to `end`, the end of the line without trailing whitespace.
     fn line(&mut self, end: usize) {
         let line = &self.text[self.at.min(end)..end];
         let indent = line.len() - line.trim_start().len();
@@ -102,7 +99,7 @@ impl Painter<'_> {
                 self.push(Class::Anchor, start, start + word);
             }
             quote @ (b'"' | b'\'') => {
-                let stop = start + quoted(rest, quote);
+                let stop = start + quoted_length(rest, quote);
                 let class = if self.text[stop..end].trim_start().starts_with(':') { Class::Key } else { Class::String };
                 self.push(class, start, stop);
             }
@@ -112,18 +109,18 @@ impl Painter<'_> {
 
     fn plain(&mut self, rest: &str) {
         let in_flow = self.depth > 0;
-        let cut = rest.char_indices().position(|(at, letter)| {
-            let after = rest[at + letter.len_utf8()..].chars().next();
+        let cut = rest.char_indices().position(|(at, ch)| {
+            let after = rest[at + ch.len_utf8()..].chars().next();
             let ends = after.is_none_or(char::is_whitespace) || in_flow && after.is_some_and(|c| ",[]{}".contains(c));
-            let comment = letter == '#' && rest[..at].ends_with(char::is_whitespace);
-            letter == ':' && ends || comment || in_flow && ",[]{}".contains(letter)
+            let comment = ch == '#' && rest[..at].ends_with(char::is_whitespace);
+            ch == ':' && ends || comment || in_flow && ",[]{}".contains(ch)
         });
         let stop = cut.and_then(|index| rest.char_indices().nth(index)).map_or(rest.len(), |(at, _)| at);
         let word = rest[..stop].trim_end();
         let class = match word {
             _ if rest[stop..].starts_with(':') => Class::Key,
-            "~" | "null" | "Null" | "NULL" => Class::Word,
-            _ if resolve::is_true(word) || resolve::is_false(word) => Class::Word,
+            "~" | "null" | "Null" | "NULL" => Class::Keyword,
+            _ if resolve::is_true(word) || resolve::is_false(word) => Class::Keyword,
             _ if resolve::is_number(word) => Class::Number,
             _ => Class::String,
         };
@@ -137,7 +134,7 @@ impl Painter<'_> {
 }
 
 /// How many bytes the quoted text at the start of `rest` takes.
-fn quoted(rest: &str, quote: u8) -> usize {
+fn quoted_length(rest: &str, quote: u8) -> usize {
     let mut escaped = false;
     for (at, byte) in rest.bytes().enumerate().skip(1) {
         if escaped {

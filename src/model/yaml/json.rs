@@ -1,8 +1,8 @@
-//! Texts that start with a brace: a stream of JSON values.
+//! Parsing of manifests that start with `{` as a stream of JSON values.
 
 use serde_json::{Deserializer, Value};
 
-use crate::json_fault;
+use crate::json_error;
 
 use super::Document;
 use super::builder::Builder;
@@ -14,7 +14,7 @@ pub(super) fn read(text: &str) -> Result<Vec<Document>, ReadError> {
     let mut documents = Vec::new();
     let mut from = 0;
     while let Some(next) = stream.next() {
-        let value = next.map_err(|error| refuse(text, &error))?;
+        let value = next.map_err(|error| syntax_error(text, &error))?;
         let from_here = from + text[from..].len() - text[from..].trim_start().len();
         from = stream.byte_offset();
         documents.push(document(value, &text[from_here..from], Place::at(text, from_here), Place::at(text, from)));
@@ -22,10 +22,10 @@ pub(super) fn read(text: &str) -> Result<Vec<Document>, ReadError> {
     Ok(documents)
 }
 
-/// JSON is YAML, so the places of its parts come from the YAML parser.
+/// JSON is valid YAML, so the YAML parser supplies the spans.
 fn document(value: Value, source: &str, start: Place, end: Place) -> Document {
-    // The first line of the source may be indented: blanks stand in for what precedes it.
-    let whole = || Spans::of(Span { start, end }, Children::None);
+    // Columns are wrong if the value starts mid-line, so it then gets one span for the whole.
+    let whole = || Spans::new(Span { start, end }, Children::None);
     match Builder::read(source, start) {
         Ok(Some(read)) if start.column == 1 => Document { value, ..read },
         Ok(Some(read)) => Document { value, spans: whole(), duplicates: read.duplicates },
@@ -33,13 +33,13 @@ fn document(value: Value, source: &str, start: Place, end: Place) -> Document {
     }
 }
 
-/// What Go's decoder says about the same mistake.
-fn refuse(text: &str, error: &serde_json::Error) -> ReadError {
-    let (offset, fault) = json_fault::of(text, error);
+/// Translates the error to that of Go's decoder.
+fn syntax_error(text: &str, error: &serde_json::Error) -> ReadError {
+    let (offset, message) = json_error::describe(text, error);
     let place = Place::at(text, offset);
     if error.is_eof() {
-        // A stream that breaks off, not a text.
+        // Go's stream decoder has its own message for truncated input.
         return ReadError::plain(place, "unexpected EOF".into());
     }
-    ReadError::plain(place, format!("json: offset {}: {fault}", offset + 1))
+    ReadError::plain(place, format!("json: offset {}: {message}", offset + 1))
 }

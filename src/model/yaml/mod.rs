@@ -1,11 +1,11 @@
 //! Manifests: YAML read and written exactly as kubectl does it.
 //!
-//! kubectl turns YAML into JSON by the rules of goyaml.v2 (YAML 1.1: `yes` is true, `0777` is octal) before any type is
-//! looked at, which is why `value: 8080` is refused by a cluster. [`read`] follows it, and remembers where everything
-//! stood, so that an error about `/spec/containers/0/env/0/value` can point at a line and column. [`write()`] is `-o yaml`.
-//! [`highlight()`] cuts a text into coloured pieces.
+//! kubectl converts YAML to JSON by the rules of goyaml.v2 (YAML 1.1: `yes` is true, `0777` is octal) before it considers any
+//! type, which is why a cluster rejects `value: 8080`. [`read`] does the same and records source spans, so that an error about
+//! `/spec/containers/0/env/0/value` can point at a line and column. [`write()`] is `-o yaml`. [`highlight()`] tokenizes for
+//! syntax highlighting.
 //!
-//! **Not modelled:** `!!timestamp`, and the words of rare scanner errors (they come from the parser in use).
+//! **Not modelled:** `!!timestamp`, and the messages of rare scanner errors (they come from `granit_parser`).
 //!
 //! Reading order: [`span`], `documents`, `builder`, `resolve`, [`error`], [`writer`], [`mod@highlight`].
 
@@ -22,15 +22,14 @@ use serde_json::Value;
 
 pub use error::ReadError;
 pub use highlight::{Class, Piece, highlight};
-pub use span::{Found, Place, Span, Spans};
+pub use span::{EntrySpan, Place, Span, Spans};
 pub use writer::{general_number_text, number_text, write};
 
-/// One object of a file.
+/// One parsed YAML document.
 #[derive(Clone, Debug)]
 pub struct Document {
-    /// What it says.
     pub value: Value,
-    /// Where it says so.
+    /// The source positions of its values.
     pub spans: Spans,
     /// Keys that appear twice in one mapping; the last one won.
     pub duplicates: Vec<Duplicate>,
@@ -47,12 +46,12 @@ pub struct Duplicate {
     pub again: Span,
 }
 
-/// Reads all documents of `text`; empty ones and `null` are skipped. `file` is what errors call the text (`STDIN`).
+/// Parses all documents in `text`, skipping empty and `null` ones. `file` names the input in error messages (`STDIN`).
 ///
 /// A text that starts with `{` is a stream of JSON, as for kubectl.
 ///
 /// # Errors
-/// In kubectl's words, with the place in the file.
+/// kubectl's message, with the position in the file.
 pub fn read(file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let documents = if text.trim_start().starts_with('{') { json::read(text) } else { documents::read(text) };

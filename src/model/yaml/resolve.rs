@@ -1,4 +1,4 @@
-//! What a scalar means: the rules of goyaml.v2, which are those of YAML 1.1 with exceptions.
+//! Type resolution of YAML scalars by the rules of goyaml.v2, which are mostly those of YAML 1.1.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -8,7 +8,7 @@ use serde_json::{Number, Value};
 /// Turns a scalar into a JSON value.
 ///
 /// # Errors
-/// When an explicit tag does not fit, and for numbers that JSON cannot hold; in goyaml's words.
+/// If the value does not match its explicit tag or is a number that JSON cannot represent; with goyaml's message.
 pub(super) fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Value, String> {
     let tag = match tag {
         None if style != ScalarStyle::Plain => return Ok(text.into()),
@@ -16,7 +16,7 @@ pub(super) fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Resul
         Some(tag) => match tag.core_suffix() {
             Some("binary") => return binary(text),
             Some(suffix @ ("int" | "float" | "bool" | "null")) => Some(suffix),
-            // `!!str`, and tags that only their inventor knows.
+            // `!!str` and custom tags.
             _ => return Ok(text.into()),
         },
     };

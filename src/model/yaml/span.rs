@@ -1,20 +1,19 @@
-//! Where things stand in a text.
+//! Source positions and spans of the values in a YAML document.
 
 use std::ops::Range;
 
-/// A point between two characters.
+/// A position in the source text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
     /// Counted from 1.
     pub line: usize,
     /// In characters, counted from 1.
     pub column: usize,
-    /// Bytes before it in the text.
+    /// In bytes, counted from 0.
     pub offset: usize,
 }
 
 impl Place {
-    /// The beginning of a text.
     pub const START: Self = Self { line: 1, column: 1, offset: 0 };
 
     /// The place `offset` bytes into `text`.
@@ -27,12 +26,10 @@ impl Place {
     }
 }
 
-/// From a place up to another.
+/// A half-open range of the source text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
-    /// Where it begins.
     pub start: Place,
-    /// Where it has ended.
     pub end: Place,
 }
 
@@ -44,16 +41,14 @@ impl Span {
     }
 }
 
-/// Where a value stands, and its key if it has one.
+/// The span of a value, and of its key if it has one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Found {
-    /// The key in front of the value.
+pub struct EntrySpan {
     pub key: Option<Span>,
-    /// The value.
     pub value: Span,
 }
 
-/// The places of all values of a document, shaped like the document.
+/// A tree of spans that mirrors the document.
 #[derive(Clone, Debug)]
 pub struct Spans {
     pub(super) key: Option<Span>,
@@ -61,7 +56,6 @@ pub struct Spans {
     pub(super) children: Children,
 }
 
-/// What stands inside a value.
 #[derive(Clone, Debug)]
 pub(super) enum Children {
     None,
@@ -70,50 +64,50 @@ pub(super) enum Children {
 }
 
 impl Spans {
-    pub(super) const fn of(value: Span, children: Children) -> Self {
+    pub(super) const fn new(value: Span, children: Children) -> Self {
         Self { key: None, value, children }
     }
 
-    /// Where the value at `pointer` (`/spec/containers/0/image`) stands.
+    /// The span of the value at a JSON pointer such as `/spec/containers/0/image`.
     #[must_use]
-    pub fn find(&self, pointer: &str) -> Option<Found> {
-        let steps = steps(pointer);
+    pub fn find(&self, pointer: &str) -> Option<EntrySpan> {
+        let steps = split_pointer(pointer);
         let (found, depth) = self.walk(&steps);
         (depth == steps.len()).then_some(found)
     }
 
-    /// As [`Spans::find`], or where the nearest parent that exists stands: the place to show for a missing field.
+    /// Like [`Spans::find`], falling back to the nearest existing ancestor; used to report missing fields.
     #[must_use]
-    pub fn nearest(&self, pointer: &str) -> Found {
-        self.walk(&steps(pointer)).0
+    pub fn nearest(&self, pointer: &str) -> EntrySpan {
+        self.walk(&split_pointer(pointer)).0
     }
 
-    fn walk(&self, steps: &[String]) -> (Found, usize) {
+    fn walk(&self, steps: &[String]) -> (EntrySpan, usize) {
         let mut here = self;
         for (depth, step) in steps.iter().enumerate() {
             match here.child(step) {
                 Some(child) => here = child,
-                None => return (here.found(), depth),
+                None => return (here.entry_span(), depth),
             }
         }
-        (here.found(), steps.len())
+        (here.entry_span(), steps.len())
     }
 
     fn child(&self, step: &str) -> Option<&Self> {
         match &self.children {
             Children::None => None,
             Children::Sequence(items) => items.get(step.parse::<usize>().ok()?),
-            // The last of equal keys is the one that counts.
+            // The last duplicate key wins.
             Children::Mapping(pairs) => pairs.iter().rev().find(|(key, _)| key == step).map(|(_, spans)| spans),
         }
     }
 
-    const fn found(&self) -> Found {
-        Found { key: self.key, value: self.value }
+    const fn entry_span(&self) -> EntrySpan {
+        EntrySpan { key: self.key, value: self.value }
     }
 }
 
-fn steps(pointer: &str) -> Vec<String> {
+fn split_pointer(pointer: &str) -> Vec<String> {
     pointer.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~")).collect()
 }
 

@@ -1,4 +1,4 @@
-//! What yaml reads and writes, case by case.
+//! Tests of YAML parsing, writing and highlighting.
 
 use proptest::prelude::*;
 use serde_json::json;
@@ -9,7 +9,7 @@ fn values(text: &str) -> Vec<Value> {
     read("f.yaml", text).unwrap().into_iter().map(|document| document.value).collect()
 }
 
-fn refused(text: &str) -> String {
+fn parse_error(text: &str) -> String {
     let error = read("f.yaml", text).unwrap_err();
     format!("{}:{} {}", error.place.line, error.place.column, error.message)
 }
@@ -18,9 +18,9 @@ fn refused(text: &str) -> String {
 fn scalars_mean_what_kubectl_takes_them_for() {
     let read =
         values("[yes, n, ~, 0777, 0o17, 1_000, 09, 1e3, .5, 0x1F, 2001-01-01, 12:30, 08m, '1', !!str 1, -0.0, 1e-7]");
-    let meant =
+    let expected =
         json!([true, false, null, 511, 15, 1000, 9, 1000, 0.5, 31, "2001-01-01", "12:30", "08m", "1", "1", 0, 1e-7]);
-    assert_eq!(read, [meant]);
+    assert_eq!(read, [expected]);
     let keys = values("1: a\nyes: b\n1.5: c\n0x10: d\n");
     assert_eq!(keys, [json!({"1": "a", "true": "b", "1.5": "c", "16": "d"})]);
 }
@@ -32,7 +32,7 @@ fn documents_are_cut_at_dashes_and_empty_ones_skipped() {
         [json!({"a": 1}), json!({"b": 2})]
     );
     assert_eq!(values("{\"a\": 1}\n{\"b\": [2,\t3]}"), [json!({"a": 1}), json!({"b": [2, 3]})]);
-    assert_eq!(refused("a: b\n---foo\n"), "2:1 invalid Yaml document separator: foo");
+    assert_eq!(parse_error("a: b\n---foo\n"), "2:1 invalid Yaml document separator: foo");
 }
 
 #[test]
@@ -45,14 +45,14 @@ fn merges_override_what_came_before_and_aliases_are_bounded() {
     for level in 1..12 {
         bomb += &format!("a{level}: &a{level} [{}]\n", vec![format!("*a{}", level - 1); 9].join(","));
     }
-    assert!(refused(&bomb).ends_with("yaml: document contains excessive aliasing"));
-    assert!(refused("a: &a [*a]\n").ends_with("yaml: anchor 'a' value contains itself"));
-    assert!(refused("a: *nope\n").ends_with("yaml: unknown anchor 'nope' referenced"));
+    assert!(parse_error(&bomb).ends_with("yaml: document contains excessive aliasing"));
+    assert!(parse_error("a: &a [*a]\n").ends_with("yaml: anchor 'a' value contains itself"));
+    assert!(parse_error("a: *nope\n").ends_with("yaml: unknown anchor 'nope' referenced"));
 }
 
 #[test]
 fn errors_carry_kubectls_line_and_the_real_one() {
-    let yaml = |text| refused(text).replace("error converting YAML to JSON: yaml: ", "");
+    let yaml = |text| parse_error(text).replace("error converting YAML to JSON: yaml: ", "");
     assert_eq!(
         yaml("apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n  spec: {}\n"),
         "4:3 line 3: did not find expected key"
@@ -66,12 +66,12 @@ fn errors_carry_kubectls_line_and_the_real_one() {
         yaml("a: {{ .Values.x }}\n"),
         "1:5 invalid map key: map[interface {}]interface {}{\".Values.x\":interface {}(nil)}"
     );
-    let json = refused("{\"a\": 1,\n\"b\": {\"c\": 2,}}\n");
+    let json = parse_error("{\"a\": 1,\n\"b\": {\"c\": 2,}}\n");
     assert_eq!(json, "2:14 json: offset 23: invalid character '}' looking for beginning of object key string");
 }
 
 #[test]
-fn every_path_has_its_place() {
+fn every_path_has_a_span() {
     let text =
         "a: 1\n---\nkind: Pod\nspec:\n  containers:\n  - name: 埠\n    env: [{name: P, value: 8080}]\n    name: b\n";
     let document = &read("f.yaml", text).unwrap()[1];
@@ -156,22 +156,22 @@ fn pieces_cover_everything_but_blanks() {
     let text =
         "# hi\napiVersion: v1 # c\nargs: [a, \"b: c\", 1]\nx: |\n  text: # in\n\n  more\ny: &a true\n---\n- 'k': *a\n";
     let pieces = highlight(text);
-    let shown: Vec<_> = pieces.iter().map(|piece| (piece.class, &text[piece.bytes.clone()])).collect();
-    assert_eq!(shown[0], (Class::Comment, "# hi"));
+    let tokens: Vec<_> = pieces.iter().map(|piece| (piece.class, &text[piece.bytes.clone()])).collect();
+    assert_eq!(tokens[0], (Class::Comment, "# hi"));
     assert_eq!(
-        shown[1..5],
+        tokens[1..5],
         [(Class::Key, "apiVersion"), (Class::Punctuation, ":"), (Class::String, "v1"), (Class::Comment, "# c")]
     );
     for piece in [
         (Class::String, "\"b: c\""),
         (Class::Number, "1"),
         (Class::String, "text: # in"),
-        (Class::Word, "true"),
+        (Class::Keyword, "true"),
         (Class::Key, "'k'"),
         (Class::Anchor, "*a"),
         (Class::Punctuation, "---"),
     ] {
-        assert!(shown.contains(&piece), "{piece:?} in {shown:?}");
+        assert!(tokens.contains(&piece), "{piece:?} in {tokens:?}");
     }
 }
 
@@ -222,6 +222,6 @@ fn what_is_nested_too_deep_is_refused() {
     assert!(read("f", &nested(100)).is_ok());
     assert!(read("f", &nested(100_000)).is_err());
     let block: String = (0..1_000).map(|level| format!("{}a:\n", " ".repeat(level))).collect();
-    let refused = read("f", &block).unwrap_err();
-    assert_eq!(refused.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
+    let error = read("f", &block).unwrap_err();
+    assert_eq!(error.message, "error converting YAML to JSON: yaml: exceeded max depth of 128");
 }

@@ -1,4 +1,4 @@
-//! The Services and endpoints that a balancer knows, each told by a watch of its own.
+//! A balancer's informers for Services and EndpointSlices.
 
 use std::net::SocketAddr;
 
@@ -12,19 +12,16 @@ use podlab_model::{Kind, Meta, Resource};
 /// The label by which a slice names its Service. Source: `k8s.io/api/discovery/v1`, `LabelServiceName`.
 const SERVICE_NAME: &str = "kubernetes.io/service-name";
 
-/// Services and their endpoints.
 #[derive(Clone, Debug)]
 pub(super) struct Backends {
     pub(super) services: Informer,
     pub(super) slices: Informer,
 }
 
-/// Why a Service leads nowhere.
+/// The part of a backend reference that was not found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Missing {
-    /// There is none of that name.
     Service,
-    /// It has no such port.
     Port,
 }
 
@@ -36,47 +33,47 @@ pub(super) enum Port<'a> {
 }
 
 impl Backends {
-    /// Watches with these numbers.
+    /// The arguments are the informer numbers.
     pub(super) fn new(services: u16, slices: u16) -> Self {
         Self { services: Informer::new(services, Kind::Service), slices: Informer::new(slices, Kind::EndpointSlice) }
     }
 
-    /// A Service.
     pub(super) fn service(&self, namespace: &str, name: &str) -> Option<&Service> {
         self.services.store().get(namespace, name).and_then(Service::of).map(|service| &**service)
     }
 
-    /// Where the ready endpoints of a Service listen, for one of its ports.
+    /// The addresses of the ready endpoints for one Service port.
     pub(super) fn endpoints(&self, namespace: &str, name: &str, port: Port<'_>) -> Result<Vec<SocketAddr>, Missing> {
         let service = self.service(namespace, name).ok_or(Missing::Service)?;
         let ports = service.spec.iter().flat_map(|spec| spec.ports.iter().flatten());
-        let is_meant = |one: &&ServicePort| match port {
+        let is_match = |one: &&ServicePort| match port {
             Port::Name(name) => one.name.as_deref() == Some(name),
             Port::Number(number) => one.port == number,
         };
-        let found = ports.into_iter().find(is_meant).ok_or(Missing::Port)?;
+        let found = ports.into_iter().find(is_match).ok_or(Missing::Port)?;
         let port_name = found.name.as_deref().unwrap_or_default();
-        let fixed = match &found.target_port {
+        let numeric_target = match &found.target_port {
             Some(IntOrString::Int(number)) => u16::try_from(*number).ok(),
             _ => None,
         };
         let slices = self.slices.store().in_namespace(namespace).filter_map(EndpointSlice::of);
-        let own = slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));
-        let ready = own.flat_map(|slice| Endpoint::of_slice(slice)).filter(|one| one.is_ready);
-        let address = |one: Endpoint| Some(SocketAddr::new(one.ip, one.ports.get(port_name).copied().or(fixed)?));
+        let service_slices = slices.filter(|slice| slice.metadata.label(SERVICE_NAME) == Some(name));
+        let ready = service_slices.flat_map(|slice| Endpoint::from_slice(slice)).filter(|one| one.is_ready);
+        let address =
+            |one: Endpoint| Some(SocketAddr::new(one.ip, one.ports.get(port_name).copied().or(numeric_target)?));
         Ok(ready.filter_map(address).collect())
     }
 
-    /// The addresses by which the world reaches a Service: those of its load balancer, or its own where nobody gives it any.
-    pub(super) fn published(&self, namespace: &str, name: &str) -> Vec<String> {
+    /// The load balancer IPs of a LoadBalancer Service, or the cluster IP of any other type.
+    pub(super) fn published_addresses(&self, namespace: &str, name: &str) -> Vec<String> {
         let Some(service) = self.service(namespace, name) else { return Vec::new() };
         let spec = service.spec.as_ref();
         if spec.and_then(|spec| spec.type_.as_deref()) == Some("LoadBalancer") {
-            let points =
+            let ingresses =
                 service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref()).flatten();
-            return points.filter_map(|point| point.ip.clone()).collect();
+            return ingresses.filter_map(|ingress| ingress.ip.clone()).collect();
         }
-        let own = spec.and_then(|spec| spec.cluster_ip.clone());
-        own.filter(|ip| ip != "None").into_iter().collect()
+        let cluster_ip = spec.and_then(|spec| spec.cluster_ip.clone());
+        cluster_ip.filter(|ip| ip != "None").into_iter().collect()
     }
 }

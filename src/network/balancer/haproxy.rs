@@ -1,7 +1,7 @@
-//! HAProxy as an Ingress controller: it knows every endpoint itself, and asks the next one when a connection fails.
+//! The HAProxy Ingress controller: balances across endpoints and retries the next one when a connection fails.
 //!
-//! Models <https://github.com/haproxytech/kubernetes-ingress> v3.1. Where nginx says 502, HAProxy says 503: nobody was there to break
-//! anything off. **Not modelled.** Its annotations, and its custom resources.
+//! Models <https://github.com/haproxytech/kubernetes-ingress> v3.1. A refused connection gives 503, where nginx gives 502.
+//! **Not modelled.** Its annotations and custom resources.
 
 use std::sync::Arc;
 
@@ -10,132 +10,149 @@ use podlab_engine::SimDuration;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
 use podlab_model::Meta;
 
-use super::ingresses::{Ingresses, by_elements, is_secured, port_of};
-use super::passage::{Entry, Failure, HttpBalancer, Passage, Upstream, header, in_turn, over_tls};
+use super::ingresses::{Ingresses, has_tls_for, match_path_elements, port_of};
+use super::routing::{
+    AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, https_url, round_robin,
+};
 
-/// What IngressClasses of this controller name.
+/// The `spec.controller` of its IngressClasses.
 const CONTROLLER: &str = "haproxy.org/ingress-controller/haproxy";
-/// Where plain requests come in, and those with TLS. Source: its defaults `--http-bind-port` and `--https-bind-port`.
-const PLAIN: u16 = 8_080;
-const TLS: u16 = 8_443;
+/// Source: its defaults `--http-bind-port` and `--https-bind-port`.
+const HTTP_PORT: u16 = 8_080;
+const HTTPS_PORT: u16 = 8_443;
 /// Source: its defaults `timeout-connect` and `timeout-server`; `retries` of HAProxy is 3, with `option redispatch`.
-const CONNECT: SimDuration = SimDuration::from_secs(5);
-const READ: SimDuration = SimDuration::from_secs(50);
+const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(5);
+const READ_TIMEOUT: SimDuration = SimDuration::from_secs(50);
 const TRIES: u32 = 4;
 
-/// The controller.
 #[derive(Clone, Debug)]
 pub struct HaProxy {
     watched: Ingresses,
-    own: Arc<Certificate>,
+    default_certificate: Arc<Certificate>,
 }
 
 impl HaProxy {
-    /// A controller with these arguments.
     #[must_use]
     pub fn new<'a>(arguments: impl Iterator<Item = &'a str>, namespace: &str) -> Self {
         let subject = "CN=localhost".to_owned();
         Self {
             watched: Ingresses::new(CONTROLLER, "haproxy-kubernetes-ingress", arguments, namespace),
-            own: Arc::new(Certificate { issuer: subject.clone(), subject, names: Vec::new(), valid: (0, i64::MAX) }),
+            default_certificate: Arc::new(Certificate {
+                issuer: subject.clone(),
+                subject,
+                names: Vec::new(),
+                valid: (0, i64::MAX),
+            }),
         }
     }
 }
 
 impl HttpBalancer for HaProxy {
-    fn station(&self) -> &'static str {
+    fn hop_name(&self) -> &'static str {
         "ingress"
     }
 
     fn listens(&self, port: u16) -> bool {
-        matches!(port, PLAIN | TLS)
+        matches!(port, HTTP_PORT | HTTPS_PORT)
     }
 
-    fn speaks_tls(&self, port: u16) -> bool {
-        port == TLS
+    fn accepts_tls(&self, port: u16) -> bool {
+        port == HTTPS_PORT
     }
 
     fn certificate(&self, host: &str) -> Arc<Certificate> {
-        let mine = self.watched.mine();
-        let secrets = mine.iter().flat_map(|ingress| {
+        let ingresses = self.watched.managed();
+        let secrets = ingresses.iter().flat_map(|ingress| {
             let tls = ingress.spec.iter().flat_map(|spec| spec.tls.iter().flatten());
             tls.filter_map(move |tls| Some((ingress.metadata.namespace(), tls.secret_name.as_deref()?)))
         });
-        // It chooses among all that it has by the names in them, not by what an Ingress says of them.
+        // HAProxy selects by the names in the certificates, not by the Ingress's `tls.hosts`.
         let all = secrets.filter_map(|(namespace, secret)| self.watched.certificate(namespace, secret).ok());
-        all.into_iter().find(|one| one.is_for(host)).map_or_else(|| Arc::clone(&self.own), Arc::new)
+        all.into_iter()
+            .find(|one| one.matches_host(host))
+            .map_or_else(|| Arc::clone(&self.default_certificate), Arc::new)
     }
 
-    fn lead(&self, request: &HttpRequest, turn: usize) -> Passage {
-        let answer =
-            |response, upstream: &str, why: String| Passage::Answer { response, upstream: upstream.to_owned(), why };
-        if request.port == TLS && request.tls.is_none() {
-            return answer(
-                page(400, "400 Bad request", "Your browser sent an invalid request."),
+    fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
+        let respond = |response, upstream: &str, reason: String| RoutingDecision::Respond {
+            response,
+            upstream: upstream.to_owned(),
+            reason,
+        };
+        if request.port == HTTPS_PORT && request.tls.is_none() {
+            return respond(
+                error_page(400, "400 Bad request", "Your browser sent an invalid request."),
                 "<NOSRV>",
                 "a plain request to the port for TLS".into(),
             );
         }
         let host = header(request, "host").unwrap_or_default();
         let path = request.path.split('?').next().unwrap_or("/");
-        let mine = self.watched.mine();
-        let Some(found) = Ingresses::rule_for(&mine, host, path, |_, rule, path| by_elements(rule, path)) else {
+        let ingresses = self.watched.managed();
+        let Some(found) = Ingresses::rule_for(&ingresses, host, path, |_, rule, path| match_path_elements(rule, path))
+        else {
             let response = HttpResponse::plain(404, Vec::new(), b"default backend - 404".as_slice().into());
-            return answer(
+            return respond(
                 response,
                 "default_local_service",
                 format!("no Ingress has a rule for host {host} and path {path}"),
             );
         };
         let (namespace, name) = (found.ingress.metadata.namespace(), found.ingress.metadata.name());
-        if request.tls.is_none() && is_secured(&found.ingress, host) {
-            let headers = vec![("location".to_owned(), over_tls(request))];
-            let why = format!("Ingress {namespace}/{name} sends plain requests to https");
-            return answer(HttpResponse::plain(302, headers, Arc::default()), "<NOSRV>", why);
+        if request.tls.is_none() && has_tls_for(&found.ingress, host) {
+            let headers = vec![("location".to_owned(), https_url(request))];
+            let reason = format!("Ingress {namespace}/{name} sends plain requests to https");
+            return respond(HttpResponse::plain(302, headers, Arc::default()), "<NOSRV>", reason);
         }
         let Some(service) = &found.backend.service else {
-            return answer(
-                self.give_up(Failure::Refused),
+            return respond(
+                self.error_response(UpstreamError::Refused),
                 "<NOSRV>",
                 format!("Ingress {namespace}/{name} names no Service"),
             );
         };
         let port = port_of(service.port.as_ref());
-        let why = format!("Ingress {namespace}/{name}, {path}: Service {}", service.name);
+        let reason = format!("Ingress {namespace}/{name}, {path}: Service {}", service.name);
         let upstream = format!("{namespace}_svc_{}", service.name);
         let endpoints = self.watched.backends.endpoints(namespace, &service.name, port).unwrap_or_default();
         if endpoints.is_empty() {
-            return answer(self.give_up(Failure::Refused), &upstream, format!("{why} has no ready endpoint"));
+            return respond(
+                self.error_response(UpstreamError::Refused),
+                &upstream,
+                format!("{reason} has no ready endpoint"),
+            );
         }
-        Passage::To(Box::new(Upstream {
+        RoutingDecision::Forward(Box::new(Upstream {
             name: upstream,
-            why,
-            endpoints: in_turn(endpoints, turn),
-            connect: CONNECT,
-            read: READ,
+            reason,
+            endpoints: round_robin(endpoints, request_number),
+            connect_timeout: CONNECT_TIMEOUT,
+            read_timeout: READ_TIMEOUT,
             tries: TRIES,
             ..Upstream::default()
         }))
     }
 
-    fn give_up(&self, failure: Failure) -> HttpResponse {
+    fn error_response(&self, failure: UpstreamError) -> HttpResponse {
         match failure {
-            Failure::Refused | Failure::NoConnection => {
-                page(503, "503 Service Unavailable", "No server is available to handle this request.")
+            UpstreamError::Refused | UpstreamError::ConnectTimeout => {
+                error_page(503, "503 Service Unavailable", "No server is available to handle this request.")
             }
-            Failure::Broken => page(502, "502 Bad Gateway", "The server returned an invalid or incomplete response."),
-            Failure::NoAnswer => page(504, "504 Gateway Time-out", "The server didn't respond in time."),
+            UpstreamError::Reset => {
+                error_page(502, "502 Bad Gateway", "The server returned an invalid or incomplete response.")
+            }
+            UpstreamError::ReadTimeout => error_page(504, "504 Gateway Time-out", "The server didn't respond in time."),
         }
     }
 
     /// Source: HAProxy, `option httplog`, without the times.
-    fn line(&self, entry: &Entry<'_>) -> Option<String> {
+    fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String> {
         let at = podlab_model::time::time(entry.at).0.strftime("%d/%b/%Y:%H:%M:%S.%3f").to_string();
         let server = entry.endpoint.map_or_else(|| "<NOSRV>".to_owned(), |one| one.to_string());
-        let front = if entry.request.tls.is_some() { "https" } else { "http" };
+        let frontend = if entry.request.tls.is_some() { "https" } else { "http" };
         Some(format!(
-            "{} [{at}] {front} {}/{server} {} {} - - ---- \"{} {} HTTP/1.1\"",
-            entry.from(),
+            "{} [{at}] {frontend} {}/{server} {} {} - - ---- \"{} {} HTTP/1.1\"",
+            entry.client_ip(),
             entry.upstream,
             entry.response.status,
             entry.response.body.len(),
@@ -144,7 +161,7 @@ impl HttpBalancer for HaProxy {
         ))
     }
 
-    fn take_lines(&mut self) -> Vec<String> {
+    fn take_log_lines(&mut self) -> Vec<String> {
         Vec::new()
     }
 }
@@ -155,14 +172,14 @@ impl Component for HaProxy {
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
-        if self.watched.hear(incoming, ctx) {
-            self.watched.tell_addresses(ctx);
+        if self.watched.handle(incoming, ctx) {
+            self.watched.publish_addresses(ctx);
         }
     }
 }
 
 /// Source: HAProxy, `http_err_msgs`.
-fn page(status: u16, heading: &str, text: &str) -> HttpResponse {
+fn error_page(status: u16, heading: &str, text: &str) -> HttpResponse {
     let body = format!("<html><body><h1>{heading}</h1>\n{text}\n</body></html>\n");
     HttpResponse::plain(status, vec![("content-type".to_owned(), "text/html".to_owned())], body.into_bytes().into())
 }

@@ -1,32 +1,33 @@
-//! Hosts as rules name them: the very name before a wildcard, a wildcard before every host.
+//! Host name matching for Ingress and Gateway rules: an exact name beats a wildcard, which beats a rule without a host.
 
-/// How well the host of a rule fits that of a request: 3 for the very name, 2 for a wildcard over it, 1 for a rule that names none. With
-/// `deep` a wildcard stands for any number of labels, as in a Gateway; otherwise for one, as in an Ingress.
+/// Ranks a match: 3 for the exact name, 2 for a wildcard, 1 for a rule without a host. With `multi_label` a wildcard matches
+/// any number of labels, as in a Gateway; otherwise one, as in an Ingress.
 #[must_use]
-pub(super) fn rank(rule: Option<&str>, host: &str, deep: bool) -> Option<u8> {
+pub(super) fn rank(rule: Option<&str>, host: &str, multi_label: bool) -> Option<u8> {
     let host = host.split(':').next().unwrap_or(host);
     match rule.filter(|rule| !rule.is_empty() && *rule != "*") {
         None => Some(1),
         Some(rule) if rule.eq_ignore_ascii_case(host) => Some(3),
         Some(rule) => {
             let wanted = rule.strip_prefix("*.")?;
-            let mut rests = host.match_indices('.').map(|(at, _)| &host[at + 1..]);
-            let fits = if deep { rests.any(|rest| rest == wanted) } else { rests.next() == Some(wanted) };
-            fits.then_some(2)
+            let mut suffixes = host.match_indices('.').map(|(at, _)| &host[at + 1..]);
+            let is_match =
+                if multi_label { suffixes.any(|rest| rest == wanted) } else { suffixes.next() == Some(wanted) };
+            is_match.then_some(2)
         }
     }
 }
 
-/// Whether a list names a host: by its very name or by a wildcard for its first label.
+/// Whether any name matches the host, exactly or by a single-label wildcard.
 #[must_use]
-pub(super) fn are_named<'a>(mut names: impl Iterator<Item = &'a String>, host: &str) -> bool {
+pub(super) fn any_matches<'a>(mut names: impl Iterator<Item = &'a String>, host: &str) -> bool {
     names.any(|name| rank(Some(name), host, false).is_some_and(|rank| rank > 1))
 }
 
-/// The names that two lists have in common; `None` when there are none. An empty list names every host.
+/// The host names that a listener and a route share; `None` if there are none. An empty list matches every host.
 /// Source: Gateway API, `HTTPRouteSpec.Hostnames`.
 #[must_use]
-pub(super) fn common(listener: Option<&str>, route: &[String]) -> Option<Vec<String>> {
+pub(super) fn intersection(listener: Option<&str>, route: &[String]) -> Option<Vec<String>> {
     let Some(listener) = listener.filter(|name| !name.is_empty()) else { return Some(route.to_vec()) };
     if route.is_empty() {
         return Some(vec![listener.to_owned()]);
@@ -59,10 +60,10 @@ mod tests {
     #[test]
     fn a_route_serves_what_it_shares_with_its_listener() {
         let names = |all: &[&str]| all.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-        assert_eq!(common(None, &names(&["a.example"])), Some(names(&["a.example"])));
-        assert_eq!(common(Some("*.example"), &names(&["a.example", "b.test"])), Some(names(&["a.example"])));
-        assert_eq!(common(Some("a.example"), &names(&["*.example"])), Some(names(&["a.example"])));
-        assert_eq!(common(Some("a.example"), &names(&["b.example"])), None);
-        assert_eq!(common(Some("a.example"), &[]), Some(names(&["a.example"])));
+        assert_eq!(intersection(None, &names(&["a.example"])), Some(names(&["a.example"])));
+        assert_eq!(intersection(Some("*.example"), &names(&["a.example", "b.test"])), Some(names(&["a.example"])));
+        assert_eq!(intersection(Some("a.example"), &names(&["*.example"])), Some(names(&["a.example"])));
+        assert_eq!(intersection(Some("a.example"), &names(&["b.example"])), None);
+        assert_eq!(intersection(Some("a.example"), &[]), Some(names(&["a.example"])));
     }
 }

@@ -1,9 +1,10 @@
-//! Balancers at which HTTP ends: they read host and path, choose for every request, and go straight to the endpoints, past kube-proxy.
+//! HTTP load balancers (ingress controllers): they route each request by host and path directly to an endpoint, bypassing
+//! kube-proxy.
 //!
-//! [`IngressNginx`] and [`HaProxy`] follow Ingresses, [`Traefik`] follows Gateways and HTTPRoutes. What each does with a request is a
-//! [`Passage`]; the cluster carries it out.
+//! [`IngressNginx`] and [`HaProxy`] implement Ingresses, [`Traefik`] implements Gateways and HTTPRoutes. Each returns a
+//! [`RoutingDecision`] per request, which the cluster carries out.
 //!
-//! Reading order: [`passage`], `backends`, `hosts`, `ingresses`, `nginx_annotations`, [`ingress_nginx`], [`haproxy`]; `routes`,
+//! Reading order: [`routing`], `backends`, `hosts`, `ingresses`, `nginx_annotations`, [`ingress_nginx`], [`haproxy`]; `routes`,
 //! `listeners`, [`traefik`], `traefik_proxy`.
 
 mod backends;
@@ -13,12 +14,12 @@ pub mod ingress_nginx;
 mod ingresses;
 mod listeners;
 mod nginx_annotations;
-pub mod passage;
 mod routes;
+pub mod routing;
 pub mod traefik;
 mod traefik_proxy;
 
 pub use haproxy::HaProxy;
 pub use ingress_nginx::IngressNginx;
-pub use passage::{Entry, Failure, HttpBalancer, Passage, Upstream};
+pub use routing::{AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError};
 pub use traefik::Traefik;

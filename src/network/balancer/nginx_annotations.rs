@@ -1,4 +1,4 @@
-//! What the annotations of an Ingress ask of ingress-nginx. Source: its `docs/user-guide/nginx-configuration/annotations.md`.
+//! The ingress-nginx annotations of an Ingress. Source: its `docs/user-guide/nginx-configuration/annotations.md`.
 
 use std::net::IpAddr;
 
@@ -8,12 +8,10 @@ use podlab_machine::cri::HttpRequest;
 use podlab_model::Meta;
 use podlab_model::networking::Ingress;
 
-use super::passage::{header, spread};
+use super::routing::{header, weight_bucket};
 
-/// What all of them begin with.
 const PREFIX: &str = "nginx.ingress.kubernetes.io/";
-/// Those that have an effect here.
-const KNOWN: &[&str] = &[
+const SUPPORTED: &[&str] = &[
     "allowlist-source-range",
     "app-root",
     "canary",
@@ -41,7 +39,7 @@ const KNOWN: &[&str] = &[
 const CONNECT_SECONDS: u64 = 5;
 const READ_SECONDS: u64 = 60;
 const TRIES: u32 = 3;
-const BODY: u64 = 1 << 20;
+const MAX_BODY_BYTES: u64 = 1 << 20;
 
 /// The annotations of one Ingress.
 #[derive(Clone, Copy, Debug)]
@@ -60,52 +58,51 @@ impl<'a> Annotations<'a> {
         SimDuration::from_secs(self.text(name).and_then(|text| text.parse().ok()).unwrap_or(default))
     }
 
-    /// Those that stand there and have no effect here.
+    /// The annotations that are set but not supported.
     pub(super) fn ignored(self) -> Vec<&'a str> {
         let names = self.0.metadata.annotations.iter().flat_map(|all| all.keys());
-        names.filter_map(|name| name.strip_prefix(PREFIX)).filter(|name| !KNOWN.contains(name)).collect()
+        names.filter_map(|name| name.strip_prefix(PREFIX)).filter(|name| !SUPPORTED.contains(name)).collect()
     }
 
-    /// What is asked for instead of the path: the whole of it.
+    /// Replaces the whole request path.
     pub(super) fn rewrite_target(self) -> Option<&'a str> {
         self.text("rewrite-target")
     }
 
-    /// Whether paths are regular expressions; it is enough that one is rewritten.
+    /// Whether paths are regular expressions, which `rewrite-target` implies.
     pub(super) fn uses_regex(self) -> bool {
         self.flag("use-regex") == Some(true) || self.rewrite_target().is_some()
     }
 
-    /// Whether plain requests are sent on to `https`.
-    pub(super) fn wants_tls(self, has_certificate: bool) -> bool {
+    pub(super) fn redirects_to_https(self, has_certificate: bool) -> bool {
         self.flag("force-ssl-redirect") == Some(true) || has_certificate && self.flag("ssl-redirect") != Some(false)
     }
 
-    /// Another place to which everybody is sent, and how.
+    /// The status code and location of a configured redirect.
     pub(super) fn redirect(self, path: &str) -> Option<(u16, String)> {
         let code = |name: &str, default: u16| {
-            let told = self.text(name).and_then(|text| text.parse().ok());
-            told.filter(|code| (300..=308).contains(code)).unwrap_or(default)
+            let configured = self.text(name).and_then(|text| text.parse().ok());
+            configured.filter(|code| (300..=308).contains(code)).unwrap_or(default)
         };
         let root = self.text("app-root").filter(|_| path == "/").map(|root| (302, root.to_owned()));
         root.or_else(|| Some((code("temporal-redirect-code", 302), self.text("temporal-redirect")?.to_owned())))
             .or_else(|| Some((code("permanent-redirect-code", 301), self.text("permanent-redirect")?.to_owned())))
     }
 
-    /// Whether a sender may come in.
-    pub(super) fn admits(self, from: Option<IpAddr>) -> bool {
-        let names = |list: &str| {
+    /// Checks the client IP against the allowlist and denylist.
+    pub(super) fn allows_source(self, from: Option<IpAddr>) -> bool {
+        let contains_source = |list: &str| {
             list.split(',').map(str::trim).any(|range| {
                 from.is_some_and(|ip| in_range(range, ip) || range.parse().is_ok_and(|one: IpAddr| one == ip))
             })
         };
-        let guests = self.text("whitelist-source-range").or_else(|| self.text("allowlist-source-range"));
-        !self.text("denylist-source-range").is_some_and(names) && guests.is_none_or(names)
+        let allowlist = self.text("whitelist-source-range").or_else(|| self.text("allowlist-source-range"));
+        !self.text("denylist-source-range").is_some_and(contains_source) && allowlist.is_none_or(contains_source)
     }
 
-    /// How many bytes a request may carry; 0: any number.
-    pub(super) fn body_size(self) -> u64 {
-        let Some(text) = self.text("proxy-body-size") else { return BODY };
+    /// In bytes; 0 means unlimited.
+    pub(super) fn max_body_size(self) -> u64 {
+        let Some(text) = self.text("proxy-body-size") else { return MAX_BODY_BYTES };
         let (digits, unit) = text.split_at(text.find(|one: char| !one.is_ascii_digit()).unwrap_or(text.len()));
         let factor = match unit.to_ascii_lowercase().as_str() {
             "k" => 1 << 10,
@@ -113,7 +110,7 @@ impl<'a> Annotations<'a> {
             "g" => 1 << 30,
             _ => 1,
         };
-        digits.parse::<u64>().map_or(BODY, |number| number.saturating_mul(factor))
+        digits.parse::<u64>().map_or(MAX_BODY_BYTES, |number| number.saturating_mul(factor))
     }
 
     pub(super) fn connect_timeout(self) -> SimDuration {
@@ -129,27 +126,28 @@ impl<'a> Annotations<'a> {
         self.text("proxy-next-upstream-tries").and_then(|text| text.parse().ok()).unwrap_or(TRIES)
     }
 
-    /// A Service that answers where the one of the rule has no endpoint.
+    /// The fallback Service for a rule whose Service has no endpoints.
     pub(super) fn default_backend(self) -> Option<&'a str> {
         self.text("default-backend")
     }
 
-    /// Whether it takes a share of what another Ingress has for the same host and path.
+    /// Whether this Ingress receives a share of another's traffic for the same host and path.
     pub(super) fn is_canary(self) -> bool {
         self.flag("canary") == Some(true)
     }
 
-    /// Whether this request is of its share: by its header first, then by weight.
-    pub(super) fn takes(self, request: &HttpRequest, turn: usize) -> bool {
-        let told = self.text("canary-by-header").and_then(|name| header(request, name));
-        match (told, self.text("canary-by-header-value")) {
+    /// Whether the request goes to the canary: decided by header first, then by weight.
+    pub(super) fn selects_canary(self, request: &HttpRequest, request_number: usize) -> bool {
+        let header_value = self.text("canary-by-header").and_then(|name| header(request, name));
+        match (header_value, self.text("canary-by-header-value")) {
             (Some(value), Some(wanted)) if value == wanted => return true,
             (Some("always"), None) => return true,
             (Some("never"), None) => return false,
             _ => {}
         }
         let number = |name: &str| self.text(name).and_then(|text| text.parse::<usize>().ok());
-        spread(turn, number("canary-weight-total").unwrap_or(100)) < number("canary-weight").unwrap_or(0)
+        weight_bucket(request_number, number("canary-weight-total").unwrap_or(100))
+            < number("canary-weight").unwrap_or(0)
     }
 }
 
@@ -166,18 +164,18 @@ mod tests {
     #[test]
     fn a_header_comes_before_the_weight_of_a_canary() {
         let ingress = with(serde_json::json!({"canary": "true", "canary-weight": "10", "canary-by-header": "X-Beta"}));
-        let ask = |value: Option<&str>| {
+        let count_canary = |value: Option<&str>| {
             let mut request = HttpRequest::get(80, "/");
             request.headers.extend(value.map(|value| ("x-beta".to_owned(), value.to_owned())));
-            (0..100).filter(|turn| Annotations(&ingress).takes(&request, *turn)).count()
+            (0..100).filter(|request_number| Annotations(&ingress).selects_canary(&request, *request_number)).count()
         };
-        assert_eq!((ask(Some("always")), ask(Some("never")), ask(None)), (100, 0, 10));
+        assert_eq!((count_canary(Some("always")), count_canary(Some("never")), count_canary(None)), (100, 0, 10));
     }
 
     #[test]
-    fn what_has_no_effect_is_told() {
+    fn unsupported_annotations_are_reported() {
         let ingress = with(serde_json::json!({"limit-rps": "5", "proxy-body-size": "8m"}));
         assert_eq!(Annotations(&ingress).ignored(), ["limit-rps"]);
-        assert_eq!(Annotations(&ingress).body_size(), 8 << 20);
+        assert_eq!(Annotations(&ingress).max_body_size(), 8 << 20);
     }
 }

@@ -1,4 +1,4 @@
-//! Traefik as a proxy: what becomes of a request, by the routes that it has worked out.
+//! Traefik's data plane: routes requests with the routers that its controller has built.
 
 use std::sync::Arc;
 
@@ -6,16 +6,16 @@ use podlab_engine::SimDuration;
 use podlab_machine::cri::{Certificate, HttpRequest, HttpResponse};
 
 use super::backends::Port;
-use super::passage::{Entry, Failure, HttpBalancer, Passage, Upstream, header, in_turn};
 use super::routes::Router;
+use super::routing::{AccessLogEntry, HttpBalancer, RoutingDecision, Upstream, UpstreamError, header, round_robin};
 use super::traefik::Traefik;
 
-/// Source: `serversTransport.forwardingTimeouts`: `dialTimeout`; it waits for answers as long as it takes.
-const CONNECT: SimDuration = SimDuration::from_secs(30);
-const READ: SimDuration = SimDuration::from_secs(86_400);
+/// Source: `serversTransport.forwardingTimeouts`, `dialTimeout`. Traefik has no default response timeout.
+const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(30);
+const READ_TIMEOUT: SimDuration = SimDuration::from_secs(86_400);
 
 impl HttpBalancer for Traefik {
-    fn station(&self) -> &'static str {
+    fn hop_name(&self) -> &'static str {
         "gateway"
     }
 
@@ -23,18 +23,19 @@ impl HttpBalancer for Traefik {
         self.ports.contains(&port)
     }
 
-    /// Every port of it does: it looks at the first bytes.
-    fn speaks_tls(&self, port: u16) -> bool {
+    /// Traefik detects TLS from the first bytes, on every port.
+    fn accepts_tls(&self, port: u16) -> bool {
         self.listens(port)
     }
 
     fn certificate(&self, host: &str) -> Arc<Certificate> {
-        let found = self.certificates.iter().find(|one| one.is_for(host));
-        Arc::clone(found.unwrap_or(&self.own))
+        let found = self.certificates.iter().find(|one| one.matches_host(host));
+        Arc::clone(found.unwrap_or(&self.default_certificate))
     }
 
-    fn lead(&self, request: &HttpRequest, turn: usize) -> Passage {
-        let answer = |response, why: String| Passage::Answer { response, upstream: "-".to_owned(), why };
+    fn route(&self, request: &HttpRequest, request_number: usize) -> RoutingDecision {
+        let respond =
+            |response, reason: String| RoutingDecision::Respond { response, upstream: "-".to_owned(), reason };
         let mut best: Option<(_, &Router)> = None;
         for router in self.routers.iter() {
             let Some(rank) = router.rank(request) else { continue };
@@ -44,65 +45,65 @@ impl HttpBalancer for Traefik {
         }
         let Some((_, router)) = best else {
             let host = header(request, "host").unwrap_or_default();
-            let why =
+            let reason =
                 format!("no HTTPRoute of a listener on {} takes host {host} and path {}", request.port, request.path);
-            return answer(text(404, "404 page not found\n"), why);
+            return respond(text_response(404, "404 page not found\n"), reason);
         };
         let name = format!("HTTPRoute {}", router.route);
         if let Some((code, to)) = router.redirect(request) {
             let headers = vec![("Location".to_owned(), to.clone())];
-            return answer(
+            return respond(
                 HttpResponse::plain(code, headers, Arc::default()),
                 format!("{name} sends everybody to {to}"),
             );
         }
-        let Some((backend, is_usable)) = router.backend(turn) else {
-            return answer(text(500, ""), format!("{name} leads nowhere"));
+        let Some((backend, is_usable)) = router.backend(request_number) else {
+            return respond(text_response(500, ""), format!("{name} leads nowhere"));
         };
         let namespace = backend.to.namespace.as_deref().or_else(|| router.route.split('/').next()).unwrap_or_default();
-        let why = format!("{name}: Service {namespace}/{}", backend.to.name);
+        let reason = format!("{name}: Service {namespace}/{}", backend.to.name);
         let port = backend.to.port.unwrap_or_default();
         let endpoints = self.backends.endpoints(namespace, &backend.to.name, Port::Number(port.into()));
         let endpoints = match endpoints {
             Ok(endpoints) if is_usable => endpoints,
-            _ => return answer(text(500, ""), format!("{why} cannot be used, its status says why")),
+            _ => return respond(text_response(500, ""), format!("{reason} cannot be used, its status says why")),
         };
         if endpoints.is_empty() {
-            return answer(text(503, "no available server\n"), format!("{why} has no ready endpoint"));
+            return respond(text_response(503, "no available server\n"), format!("{reason} has no ready endpoint"));
         }
-        let (headers, answer_headers) = router.header_changes();
-        Passage::To(Box::new(Upstream {
+        let (request_headers, response_headers) = router.header_changes();
+        RoutingDecision::Forward(Box::new(Upstream {
             name: format!("httproute-{}@kubernetesgateway", router.route.replace('/', "-")),
-            why,
-            endpoints: in_turn(endpoints, turn),
-            path: router.rewritten(request),
-            headers,
-            answer_headers,
-            connect: router.patience().map_or(CONNECT, |span| span.min(CONNECT)),
-            read: router.patience().unwrap_or(READ),
+            reason,
+            endpoints: round_robin(endpoints, request_number),
+            path: router.rewritten_path(request),
+            request_headers,
+            response_headers,
+            connect_timeout: router.timeout().map_or(CONNECT_TIMEOUT, |timeout| timeout.min(CONNECT_TIMEOUT)),
+            read_timeout: router.timeout().unwrap_or(READ_TIMEOUT),
             tries: 1,
         }))
     }
 
-    fn give_up(&self, failure: Failure) -> HttpResponse {
+    fn error_response(&self, failure: UpstreamError) -> HttpResponse {
         match failure {
-            Failure::Refused | Failure::Broken => text(502, "Bad Gateway"),
-            Failure::NoConnection | Failure::NoAnswer => text(504, "Gateway Timeout"),
+            UpstreamError::Refused | UpstreamError::Reset => text_response(502, "Bad Gateway"),
+            UpstreamError::ConnectTimeout | UpstreamError::ReadTimeout => text_response(504, "Gateway Timeout"),
         }
     }
 
     /// Source: the common log format of its access log, without the count and the time at its end.
-    fn line(&self, entry: &Entry<'_>) -> Option<String> {
+    fn access_log_line(&self, entry: &AccessLogEntry<'_>) -> Option<String> {
         let endpoint = entry.endpoint.map_or_else(|| "-".to_owned(), |one| format!("http://{one}"));
-        self.logs.then(|| format!("{} \"{}\" \"{endpoint}\"", entry.combined(), entry.upstream))
+        self.has_access_log.then(|| format!("{} \"{}\" \"{endpoint}\"", entry.combined_log_line(), entry.upstream))
     }
 
-    fn take_lines(&mut self) -> Vec<String> {
+    fn take_log_lines(&mut self) -> Vec<String> {
         Vec::new()
     }
 }
 
-fn text(status: u16, body: &str) -> HttpResponse {
+fn text_response(status: u16, body: &str) -> HttpResponse {
     let headers = vec![("Content-Type".to_owned(), "text/plain; charset=utf-8".to_owned())];
     HttpResponse::plain(status, headers, body.as_bytes().into())
 }

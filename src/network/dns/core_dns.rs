@@ -1,7 +1,7 @@
-//! CoreDNS: a name server in a Pod, set up by its Corefile, told of Services by watches of its own.
+//! The CoreDNS process: Corefile loading, informers, cache and log.
 //!
-//! Models <https://github.com/coredns/coredns> v1.14. It answers only what it has heard of: started while no API server answers, it
-//! begins after five seconds and says SERVFAIL to names of the cluster.
+//! Models <https://github.com/coredns/coredns> v1.14. If the API is unreachable at startup, it starts serving after five
+//! seconds and returns SERVFAIL for cluster names.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -19,33 +19,30 @@ use podlab_model::discovery::EndpointSlice;
 use podlab_model::{Kind, Resource};
 
 use super::chain::Chain;
-use super::corefile::{self, CorefileError, is_in};
-use super::effort::Effort;
+use super::corefile::{self, CorefileError, is_in_zone};
+use super::query::{Query, Reply};
 use super::query_log::log_line;
-use super::question::{Question, Reply};
+use super::usage::ServerUsage;
 
-/// How long it waits for the API before it answers. Source: `plugin/kubernetes`, `startup_timeout`.
-const PATIENCE: SimDuration = SimDuration::from_secs(5);
-/// So many answers are kept. Source: `plugin/cache`, `defaultCap`.
+/// How long to wait for the informers before serving. Source: `plugin/kubernetes`, `startup_timeout`.
+const STARTUP_TIMEOUT: SimDuration = SimDuration::from_secs(5);
+/// Source: `plugin/cache`, `defaultCap`.
 const CACHE_MAX: usize = 9_984;
 
 const STARTUP: Timer = Timer::new(0, 0);
 const RELOAD: Timer = Timer::new(1, 0);
 
-/// What it waits for before it answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The first lists.
+    /// Waiting for the informers' initial lists.
     Waiting,
-    /// Nothing any more.
     Serving,
 }
 
-/// A CoreDNS.
 #[derive(Clone, Debug)]
 pub struct CoreDns {
     pub(super) chains: Arc<Vec<Chain>>,
-    /// The Corefile as it was read last, right or wrong.
+    /// The last Corefile read, even if invalid.
     text: String,
     stage: Stage,
     services: Informer,
@@ -55,10 +52,9 @@ pub struct CoreDns {
     pub(super) table: ServiceTable,
     index: SliceIndex,
     pub(super) cache: BTreeMap<(String, RecordType), (DnsOutcome, SimTime)>,
-    /// What its work costs it.
-    pub effort: Effort,
-    says: Vec<String>,
-    wants_corefile: bool,
+    pub usage: ServerUsage,
+    log_lines: Vec<String>,
+    is_reload_due: bool,
 }
 
 impl Default for CoreDns {
@@ -73,101 +69,97 @@ impl Default for CoreDns {
             table: ServiceTable::default(),
             index: SliceIndex::default(),
             cache: BTreeMap::new(),
-            effort: Effort::default(),
-            says: Vec::new(),
-            wants_corefile: false,
+            usage: ServerUsage::default(),
+            log_lines: Vec::new(),
+            is_reload_due: false,
         }
     }
 }
 
 impl CoreDns {
-    /// Reads its Corefile at the start. `resolv` are the name servers of its own `/etc/resolv.conf`.
+    /// Loads the Corefile at startup. `resolv` lists the name servers in CoreDNS's own `/etc/resolv.conf`.
     ///
     /// # Errors
-    /// What is wrong with it; the process ends then.
+    /// If the Corefile is invalid; the process must then exit.
     pub fn load(&mut self, text: &str, resolv: &[IpAddr]) -> Result<(), CorefileError> {
-        self.chains = Arc::new(chains(text, resolv)?);
+        self.chains = Arc::new(parse_chains(text, resolv)?);
         text.clone_into(&mut self.text);
-        self.tell_ignored();
+        self.warn_ignored();
         Ok(())
     }
 
-    /// Looks at its Corefile again; a wrong one is not used.
+    /// Reloads a changed Corefile. An invalid one is logged and the old configuration stays.
     pub fn reload(&mut self, text: &str, resolv: &[IpAddr]) {
         if text == self.text {
             return;
         }
         text.clone_into(&mut self.text);
-        self.says.push("[INFO] Reloading".to_owned());
-        match chains(text, resolv) {
+        self.log_lines.push("[INFO] Reloading".to_owned());
+        match parse_chains(text, resolv) {
             Ok(chains) => {
                 self.chains = Arc::new(chains);
                 self.cache.clear();
-                self.tell_ignored();
-                self.says.push(format!("[INFO] plugin/reload: Running configuration SHA512 = {}", digest(text)));
-                self.says.push("[INFO] Reloading complete".to_owned());
+                self.warn_ignored();
+                self.log_lines.push(format!("[INFO] plugin/reload: Running configuration SHA512 = {}", digest(text)));
+                self.log_lines.push("[INFO] Reloading complete".to_owned());
             }
             Err(error) => {
-                self.says.push(format!("[ERROR] Restart failed: {error}"));
-                self.says.push(format!(
+                self.log_lines.push(format!("[ERROR] Restart failed: {error}"));
+                self.log_lines.push(format!(
                     "[ERROR] plugin/reload: Corefile changed but reload failed: starting with listener file descriptors: {error}"
                 ));
             }
         }
     }
 
-    fn tell_ignored(&mut self) {
+    fn warn_ignored(&mut self) {
         for plugin in self.chains.iter().flat_map(|chain| &chain.ignored) {
-            self.says.push(format!("[WARNING] podlab: \"{plugin}\" is read and has no effect here"));
+            self.log_lines.push(format!("[WARNING] podlab: \"{plugin}\" is read and has no effect here"));
         }
     }
 
-    /// Whether it wants to look at its Corefile now.
-    pub fn takes_corefile(&mut self) -> bool {
-        std::mem::take(&mut self.wants_corefile)
+    /// Whether the reload timer has fired since the last call.
+    pub fn take_reload_due(&mut self) -> bool {
+        std::mem::take(&mut self.is_reload_due)
     }
 
-    /// Whether it has lines for its log.
     #[must_use]
-    pub fn has_lines(&self) -> bool {
-        !self.says.is_empty()
+    pub fn has_log_lines(&self) -> bool {
+        !self.log_lines.is_empty()
     }
 
-    /// Lines for its log since this was asked last.
-    pub fn take_lines(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.says)
+    pub fn take_log_lines(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.log_lines)
     }
 
-    /// Whether it takes questions already.
     #[must_use]
     pub fn is_serving(&self) -> bool {
         self.stage == Stage::Serving
     }
 
-    /// Whether `/ready` says so.
+    /// The result of `/ready`.
     #[must_use]
     pub fn is_ready(&self) -> bool {
         self.is_serving() && self.has_synced()
     }
 
-    /// Whether a name is one of those that it knows from the cluster.
+    /// Whether the name is in a zone of the `kubernetes` plugin.
     #[must_use]
-    pub fn is_for(&self, name: &str) -> bool {
+    pub fn is_cluster_name(&self, name: &str) -> bool {
         self.chains
             .iter()
             .filter_map(|chain| chain.kubernetes.as_ref())
-            .any(|one| one.zones.iter().any(|zone| is_in(name, zone)))
+            .any(|one| one.zones.iter().any(|zone| is_in_zone(name, zone)))
     }
 
-    /// How many objects it keeps.
+    /// The number of cached Services and Pods.
     #[must_use]
-    pub fn objects(&self) -> usize {
+    pub fn object_count(&self) -> usize {
         self.services.store().len() + self.pods.as_ref().map_or(0, |pods| pods.store().len())
     }
 
-    /// How many answers it keeps.
     #[must_use]
-    pub fn cached(&self) -> usize {
+    pub fn cache_len(&self) -> usize {
         self.cache.len()
     }
 
@@ -179,69 +171,69 @@ impl CoreDns {
                 && self.pods.as_ref().is_none_or(Informer::has_synced)
     }
 
-    /// It has answered a question so: keeps the answer, and writes down what its Corefile wants written.
-    pub fn took(&mut self, question: &Question, reply: &Reply, own: Option<IpAddr>, now: SimTime) {
-        self.effort.count(question, reply);
+    /// Counts an answered query, caches the reply and logs it as the Corefile specifies.
+    pub fn record_query(&mut self, query: &Query, reply: &Reply, server_ip: Option<IpAddr>, now: SimTime) {
+        self.usage.count(query, reply);
         let chains = Arc::clone(&self.chains);
-        let chain = chains.iter().filter(|chain| chain.zones.iter().any(|zone| is_in(&question.name, zone)));
+        let chain = chains.iter().filter(|chain| chain.zones.iter().any(|zone| is_in_zone(&query.name, zone)));
         let Some(chain) = chain.max_by_key(|chain| chain.zones.iter().map(String::len).max()) else { return };
         if let Some(rules) = chain.cache.as_ref().filter(|_| !reply.is_cached) {
             let is_success = matches!(reply.outcome, DnsOutcome::Records(_));
-            let span = rules.span(&question.name, is_success).min(reply.ttl);
-            if span > SimDuration::ZERO && reply.outcome != DnsOutcome::ServerFailure {
+            let ttl = rules.ttl(&query.name, is_success).min(reply.ttl);
+            if ttl > SimDuration::ZERO && reply.outcome != DnsOutcome::ServerFailure {
                 if self.cache.len() >= CACHE_MAX {
-                    self.cache.retain(|_, (_, until)| *until > now);
+                    self.cache.retain(|_, (_, expires_at)| *expires_at > now);
                 }
                 if self.cache.len() < CACHE_MAX {
-                    self.cache.insert((question.name.clone(), question.record), (reply.outcome.clone(), now + span));
+                    self.cache.insert((query.name.clone(), query.record), (reply.outcome.clone(), now + ttl));
                 }
             }
         }
-        let port = 32_768 + self.effort.questions * 7_919 % 28_000;
-        if let Some((server, why)) = reply.silent.filter(|_| chain.tells_errors) {
-            let own = own.map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
-            self.says.push(format!(
-                "[ERROR] plugin/errors: 2 {}. {}: read udp {own}:{port}->{server}:53: {why}",
-                question.name,
-                question.record.as_str()
+        let port = 32_768 + self.usage.questions * 7_919 % 28_000;
+        if let Some((server, error)) = reply.upstream_error.filter(|_| chain.logs_errors) {
+            let server_ip = server_ip.map_or_else(|| "127.0.0.1".to_owned(), |ip| ip.to_string());
+            self.log_lines.push(format!(
+                "[ERROR] plugin/errors: 2 {}. {}: read udp {server_ip}:{port}->{server}:53: {error}",
+                query.name,
+                query.record.as_str()
             ));
         }
-        if chain.logs {
-            self.says.push(log_line(question, reply, port));
+        if chain.logs_queries {
+            self.log_lines.push(log_line(query, reply, port));
         }
     }
 
-    fn on_service(&mut self, service: &Arc<Service>, is_gone: bool, now: SimTime) {
+    fn on_service(&mut self, service: &Arc<Service>, is_deleted: bool, now: SimTime) {
         let name = name_of(service);
         let endpoints = self.index.endpoints(&name);
-        let service = (!is_gone).then(|| Arc::clone(service));
+        let service = (!is_deleted).then(|| Arc::clone(service));
         let version = Version { at: now, service, endpoints, sync: SimDuration::ZERO };
         self.table.push(name, version, SimDuration::ZERO, None);
     }
 
-    fn on_slice(&mut self, slice: &Arc<EndpointSlice>, is_gone: bool, now: SimTime) {
-        let Some(name) = self.index.note(slice, is_gone).map(|change| change.service) else { return };
+    fn on_slice(&mut self, slice: &Arc<EndpointSlice>, is_deleted: bool, now: SimTime) {
+        let Some(name) = self.index.update(slice, is_deleted).map(|change| change.service) else { return };
         let service = self.table.newest(&name).and_then(|newest| newest.service.clone());
         let endpoints = self.index.endpoints(&name);
         let version = Version { at: now, service, endpoints, sync: SimDuration::ZERO };
         self.table.push(name, version, SimDuration::ZERO, None);
     }
 
-    fn begin(&mut self) {
+    fn start_serving(&mut self) {
         if self.stage == Stage::Serving {
             return;
         }
         if !self.has_synced() {
-            self.says.push("[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API".to_owned());
+            self.log_lines.push("[WARNING] plugin/kubernetes: starting server with unsynced Kubernetes API".to_owned());
         }
         self.stage = Stage::Serving;
         let zones = self.chains.iter().flat_map(|chain| &chain.zones);
         let zones: Vec<String> = zones.map(|zone| format!("{zone}.:53")).collect();
-        self.says.extend(zones);
+        self.log_lines.extend(zones);
         if self.chains.iter().any(|chain| chain.reload.is_some()) {
-            self.says.push(format!("[INFO] plugin/reload: Running configuration SHA512 = {}", digest(&self.text)));
+            self.log_lines.push(format!("[INFO] plugin/reload: Running configuration SHA512 = {}", digest(&self.text)));
         }
-        self.says.push("CoreDNS-1.14.2".to_owned());
+        self.log_lines.push("CoreDNS-1.14.2".to_owned());
     }
 }
 
@@ -249,28 +241,29 @@ impl Component for CoreDns {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let plugins: Vec<_> = self.chains.iter().filter_map(|chain| chain.kubernetes.as_ref()).collect();
         if plugins.is_empty() {
-            self.begin();
+            self.start_serving();
         } else {
             let wants_pods = plugins.iter().any(|plugin| plugin.pods == super::kubernetes::PodMode::Verified);
             self.pods = wants_pods.then(|| Informer::new(2, Kind::Pod));
             for informer in [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut()) {
                 informer.start(ctx);
             }
-            self.says.push("[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server".to_owned());
-            ctx.timer(PATIENCE, STARTUP);
+            self.log_lines
+                .push("[INFO] plugin/kubernetes: waiting for Kubernetes API before starting server".to_owned());
+            ctx.timer(STARTUP_TIMEOUT, STARTUP);
         }
-        if let Some(every) = self.chains.iter().find_map(|chain| chain.reload) {
-            ctx.timer(every, RELOAD);
+        if let Some(interval) = self.chains.iter().find_map(|chain| chain.reload) {
+            ctx.timer(interval, RELOAD);
         }
     }
 
     fn handle(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
         match incoming {
-            Incoming::Timer(STARTUP) => return self.begin(),
+            Incoming::Timer(STARTUP) => return self.start_serving(),
             Incoming::Timer(RELOAD) => {
-                self.wants_corefile = true;
-                if let Some(every) = self.chains.iter().find_map(|chain| chain.reload) {
-                    ctx.timer(every, RELOAD);
+                self.is_reload_due = true;
+                if let Some(interval) = self.chains.iter().find_map(|chain| chain.reload) {
+                    ctx.timer(interval, RELOAD);
                 }
                 return;
             }
@@ -279,24 +272,24 @@ impl Component for CoreDns {
         let informers = [&mut self.services, &mut self.slices].into_iter().chain(self.pods.as_mut());
         let Some(informer) = informers.into_iter().find(|informer| informer.expects(&incoming)) else { return };
         for delta in informer.handle(incoming, ctx) {
-            let (object, is_gone) = (delta.object(), delta.is_removal());
+            let (object, is_deleted) = (delta.object(), delta.is_removal());
             if let Some(service) = Service::of(object) {
-                self.on_service(service, is_gone, ctx.now);
+                self.on_service(service, is_deleted, ctx.now);
             } else if let Some(slice) = EndpointSlice::of(object) {
-                self.on_slice(slice, is_gone, ctx.now);
+                self.on_slice(slice, is_deleted, ctx.now);
             }
         }
         if self.has_synced() {
-            self.begin();
+            self.start_serving();
         }
     }
 }
 
-fn chains(text: &str, resolv: &[IpAddr]) -> Result<Vec<Chain>, CorefileError> {
-    corefile::read(text)?.iter().map(|block| Chain::of(block, resolv)).collect()
+fn parse_chains(text: &str, resolv: &[IpAddr]) -> Result<Vec<Chain>, CorefileError> {
+    corefile::parse(text)?.iter().map(|block| Chain::from_block(block, resolv)).collect()
 }
 
-/// CoreDNS takes it of the words of the file, not of its letters.
+/// Hashes the raw text, whereas CoreDNS hashes the parsed tokens.
 fn digest(text: &str) -> String {
     Sha512::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
 }

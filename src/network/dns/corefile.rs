@@ -1,4 +1,4 @@
-//! The Corefile: server blocks, each with zones and plugins.
+//! The Corefile parser: server blocks, each with zones and plugins.
 //!
 //! Models the syntax of <https://github.com/coredns/caddy>, `caddyfile/parse.go`: words, quotes, comments, braces. Snippets, `import`
 //! and variables are not read.
@@ -67,64 +67,63 @@ const DIRECTIVES: &[&str] = &[
 /// One server block.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Block {
-    /// The zones it answers for, without the last dot; the empty one is the root.
+    /// Without the trailing dot; the empty string is the root zone.
     pub zones: Vec<String>,
-    /// Its plugins, as they were written.
+    /// In source order.
     pub plugins: Vec<Directive>,
 }
 
-/// A plugin with what it is told.
+/// A plugin directive with its arguments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Directive {
-    /// `forward`
+    /// For example `forward`.
     pub name: String,
-    /// The words behind it.
-    pub words: Vec<String>,
-    /// The lines between its braces, word by word.
+    pub args: Vec<String>,
+    /// The tokenized lines between its braces.
     pub lines: Vec<Vec<String>>,
-    /// The line it stands in.
+    /// Line number, from 1.
     pub line: usize,
 }
 
-/// Why a Corefile cannot be used, in CoreDNS' words.
+/// A Corefile error, worded like CoreDNS's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CorefileError {
     line: usize,
-    what: String,
+    message: String,
 }
 
 impl fmt::Display for CorefileError {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "/etc/coredns/Corefile:{} - Error during parsing: {}", self.line, self.what)
+        write!(out, "/etc/coredns/Corefile:{} - Error during parsing: {}", self.line, self.message)
     }
 }
 
 impl CorefileError {
-    pub(super) fn at(line: usize, what: impl Into<String>) -> Self {
-        Self { line, what: what.into() }
+    pub(super) fn at(line: usize, message: impl Into<String>) -> Self {
+        Self { line, message: message.into() }
     }
 }
 
 /// Reads a Corefile.
 ///
 /// # Errors
-/// The first thing that CoreDNS would stumble over.
-pub fn read(text: &str) -> Result<Vec<Block>, CorefileError> {
-    let mut lines = text.lines().enumerate().map(|(index, line)| (index + 1, words(line)));
+/// The first syntax error or unknown directive.
+pub fn parse(text: &str) -> Result<Vec<Block>, CorefileError> {
+    let mut lines = text.lines().enumerate().map(|(index, line)| (index + 1, tokenize(line)));
     let mut blocks = Vec::new();
-    while let Some((_, words)) = lines.next() {
-        let Some((last, zones)) = words.split_last() else { continue };
+    while let Some((_, tokens)) = lines.next() {
+        let Some((last, zones)) = tokens.split_last() else { continue };
         // A block without braces holds the rest of the file.
-        let (has_braces, zones) = if last == "{" { (true, zones) } else { (false, &words[..]) };
-        let mut block = Block { zones: zones.iter().map(|zone| zone_of(zone)).collect(), plugins: Vec::new() };
+        let (has_braces, zones) = if last == "{" { (true, zones) } else { (false, &tokens[..]) };
+        let mut block = Block { zones: zones.iter().map(|zone| parse_zone(zone)).collect(), plugins: Vec::new() };
         let mut is_closed = !has_braces;
-        while let Some((number, words)) = lines.next() {
-            let Some(first) = words.first() else { continue };
+        while let Some((number, tokens)) = lines.next() {
+            let Some(first) = tokens.first() else { continue };
             if first == "}" && has_braces {
                 is_closed = true;
                 break;
             }
-            block.plugins.push(directive(number, words, &mut lines)?);
+            block.plugins.push(parse_directive(number, tokens, &mut lines)?);
         }
         if !is_closed {
             return Err(CorefileError::at(text.lines().count(), "Unexpected EOF"));
@@ -134,28 +133,28 @@ pub fn read(text: &str) -> Result<Vec<Block>, CorefileError> {
     Ok(blocks)
 }
 
-fn directive(
+fn parse_directive(
     line: usize,
-    mut words: Vec<String>,
+    mut tokens: Vec<String>,
     lines: &mut impl Iterator<Item = (usize, Vec<String>)>,
 ) -> Result<Directive, CorefileError> {
-    let opens = words.last().is_some_and(|last| last == "{");
-    if opens {
-        words.pop();
+    let opens_block = tokens.last().is_some_and(|last| last == "{");
+    if opens_block {
+        tokens.pop();
     }
-    let name = if words.is_empty() { String::new() } else { words.remove(0) };
+    let name = if tokens.is_empty() { String::new() } else { tokens.remove(0) };
     if !DIRECTIVES.contains(&&*name) {
         return Err(CorefileError::at(line, format!("Unknown directive '{name}'")));
     }
-    let mut directive = Directive { name, words, lines: Vec::new(), line };
-    if !opens {
+    let mut directive = Directive { name, args: tokens, lines: Vec::new(), line };
+    if !opens_block {
         return Ok(directive);
     }
     loop {
-        let Some((_, words)) = lines.next() else { return Err(CorefileError::at(line, "Unexpected EOF")) };
-        match words.first() {
+        let Some((_, tokens)) = lines.next() else { return Err(CorefileError::at(line, "Unexpected EOF")) };
+        match tokens.first() {
             Some(first) if first == "}" => break,
-            Some(_) => directive.lines.push(words),
+            Some(_) => directive.lines.push(tokens),
             None => {}
         }
     }
@@ -163,32 +162,31 @@ fn directive(
 }
 
 /// `corp.local:53` or `dns://.`, as a zone.
-fn zone_of(word: &str) -> String {
-    let word = word.trim_end_matches(',').split_once("://").map_or(word, |(_, rest)| rest);
-    let zone = match word.rsplit_once(':') {
+fn parse_zone(token: &str) -> String {
+    let token = token.trim_end_matches(',').split_once("://").map_or(token, |(_, rest)| rest);
+    let zone = match token.rsplit_once(':') {
         Some((zone, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => zone,
-        _ => word,
+        _ => token,
     };
     zone.trim_end_matches(',').trim_end_matches('.').to_ascii_lowercase()
 }
 
-fn words(line: &str) -> Vec<String> {
-    let mut words = Vec::new();
+fn tokenize(line: &str) -> Vec<String> {
+    let mut tokens = Vec::new();
     let mut rest = line.trim_start();
     while !rest.is_empty() && !rest.starts_with('#') {
-        let (word, after) = match rest.strip_prefix('"').and_then(|quoted| quoted.split_once('"')) {
-            Some((word, after)) => (word, after),
+        let (token, after) = match rest.strip_prefix('"').and_then(|quoted| quoted.split_once('"')) {
+            Some((token, after)) => (token, after),
             None => rest.split_once(char::is_whitespace).unwrap_or((rest, "")),
         };
-        words.push(word.to_owned());
+        tokens.push(token.to_owned());
         rest = after.trim_start();
     }
-    words
+    tokens
 }
 
-/// Whether a name is in a zone.
 #[must_use]
-pub(super) fn is_in(name: &str, zone: &str) -> bool {
+pub(super) fn is_in_zone(name: &str, zone: &str) -> bool {
     zone.is_empty() || name == zone || name.strip_suffix(zone).is_some_and(|rest| rest.ends_with('.'))
 }
 
@@ -197,17 +195,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn blocks_plugins_and_comments_are_told_apart() {
+    fn parses_blocks_plugins_and_comments() {
         let text = "# stub\ncorp.example:53 {\n    forward . 10.150.0.1\n}\n.:53 {\n  errors\n  health {\n    lameduck 5s\n  }\n  cache 30 # s\n}\n";
-        let blocks = read(text).unwrap();
+        let blocks = parse(text).unwrap();
         assert_eq!(blocks.iter().map(|block| block.zones.join(" ")).collect::<Vec<_>>(), ["corp.example", ""]);
         assert_eq!(blocks[1].plugins[1].lines, [["lameduck", "5s"]]);
-        assert_eq!(blocks[1].plugins[2].words, ["30"]);
+        assert_eq!(blocks[1].plugins[2].args, ["30"]);
     }
 
     #[test]
-    fn mistakes_are_told_as_coredns_tells_them() {
-        let error = |text| read(text).unwrap_err().to_string();
+    fn errors_match_coredns() {
+        let error = |text| parse(text).unwrap_err().to_string();
         assert_eq!(
             error(".:53 {\n  forwrd . 8.8.8.8\n}\n"),
             "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'forwrd'"
@@ -217,7 +215,7 @@ mod tests {
 
     #[test]
     fn a_zone_holds_whole_labels() {
-        assert!(is_in("web.cluster.local", "cluster.local") && is_in("cluster.local", "cluster.local"));
-        assert!(!is_in("notcluster.local", "cluster.local") && is_in("anything", ""));
+        assert!(is_in_zone("web.cluster.local", "cluster.local") && is_in_zone("cluster.local", "cluster.local"));
+        assert!(!is_in_zone("notcluster.local", "cluster.local") && is_in_zone("anything", ""));
     }
 }

@@ -1,23 +1,24 @@
-//! Names: what the name servers of a cluster answer, and why they do not.
+//! Cluster DNS: CoreDNS, its plugins, and external name servers.
 //!
-//! [`Kubernetes`] holds the meaning of names. Clusters without name servers of their own are answered by it directly; where
-//! CoreDNS is installed, [`CoreDns`] answers in its Pods, as its Corefile says, and what it costs is its [`Effort`].
+//! [`Kubernetes`] resolves the names of Services and Pods. A cluster without a DNS add-on uses it directly; otherwise
+//! [`CoreDns`] runs in Pods, configured by its Corefile, and [`ServerUsage`] tracks its CPU and memory.
 //!
-//! Reading order: [`question`], [`kubernetes`], [`corefile`], [`chain`], `rewrite`, [`effort`], [`core_dns`], `answer`, [`world`].
+//! Reading order: [`query`], [`kubernetes`], [`corefile`], [`chain`], `rewrite`, [`usage`], [`core_dns`], `resolve`,
+//! [`external`].
 
-mod answer;
 mod chain;
 pub mod core_dns;
 pub mod corefile;
-pub mod effort;
+pub mod external;
 pub mod kubernetes;
+pub mod query;
 mod query_log;
-pub mod question;
+mod resolve;
 mod rewrite;
-pub mod world;
+pub mod usage;
 
 pub use core_dns::CoreDns;
-pub use effort::{Asked, Effort};
+pub use external::ExternalDns;
 pub use kubernetes::Kubernetes;
-pub use question::{NameServers, Question, Reply, Told};
-pub use world::World;
+pub use query::{NameServers, Query, QueryResult, Reply};
+pub use usage::{RecentQuery, ServerUsage};

@@ -1,5 +1,4 @@
-//! Load: clients that send requests at a rate and count what became of each, so that "no request was lost" is measured and not
-//! believed.
+//! Load generation: clients that send requests at a fixed rate and count the outcomes, so that lost requests can be measured.
 //!
 //! Reading order: [`spec`], [`outcome`], [`latency`], [`client`].
 
@@ -8,7 +7,7 @@ pub mod latency;
 pub mod outcome;
 pub mod spec;
 
-pub use client::{Connection, Load, Next};
+pub use client::{Connection, Load, NextAction};
 pub use latency::Latency;
 pub use outcome::{LoadStats, Outcome};
-pub use spec::{LoadSpec, LoadStand};
+pub use spec::{LoadSource, LoadSpec};

@@ -1,11 +1,10 @@
-//! What becomes of requests, counted.
+//! Request outcomes and their counters.
 
-/// What became of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
     /// Answered with a status below 400.
     Ok,
-    /// Answered with another status.
+    /// Answered with a status of 400 or above.
     Wrong,
     /// The name could not be resolved.
     NoName,
@@ -15,9 +14,9 @@ pub enum Outcome {
     Reset,
     /// No answer in time, or no route.
     TimedOut,
-    /// No answer in time, since a NetworkPolicy has the packets dropped.
+    /// Timed out because a NetworkPolicy dropped the packets.
     Denied,
-    /// Whoever answered has shown a certificate for somebody else, an old one, or none.
+    /// The server's certificate was missing, expired or for another host.
     Untrusted,
 }
 
@@ -34,7 +33,7 @@ impl Outcome {
         Self::Untrusted,
     ];
 
-    /// As goals and screens name it.
+    /// The name used in goals and screens.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -49,9 +48,9 @@ impl Outcome {
         }
     }
 
-    /// Whether somebody has answered.
+    /// Whether an HTTP response arrived.
     #[must_use]
-    pub fn is_answer(self) -> bool {
+    pub fn is_response(self) -> bool {
         matches!(self, Self::Ok | Self::Wrong)
     }
 }
@@ -69,24 +68,22 @@ impl LoadStats {
         self.counts[outcome as usize]
     }
 
-    /// How many requests are over.
+    /// The number of finished requests.
     #[must_use]
     pub fn total(&self) -> u64 {
         self.counts.iter().sum()
     }
 
-    /// How many were not answered well.
+    /// The number of requests with an outcome other than `Ok`.
     #[must_use]
     pub fn lost(&self) -> u64 {
         self.total() - self.of(Outcome::Ok)
     }
 
-    /// Counts requests.
     pub(super) fn count(&mut self, outcome: Outcome, requests: u32) {
         self.counts[outcome as usize] += u64::from(requests);
     }
 
-    /// Takes in what others have counted.
     pub(super) fn add(&mut self, other: &Self) {
         for (total, count) in self.counts.iter_mut().zip(other.counts) {
             *total += count;

@@ -1,55 +1,49 @@
-//! What a client does.
+//! The configuration of a load client.
 
 use std::sync::Arc;
 
 use podlab_engine::SimDuration;
 
-/// What a client does.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadSpec {
-    /// What it is called.
     pub name: Arc<str>,
-    /// The host of its URL.
     pub host: Arc<str>,
-    /// The port of its URL.
     pub port: u16,
-    /// The path of its URL.
     pub path: Arc<str>,
-    /// Whether it asks over TLS, and goes away when the certificate is not one for the host. Whoever has signed it is believed.
+    /// Whether to use TLS. The certificate must match the host; any issuer is trusted.
     pub is_secure: bool,
     /// Requests per second, at least 1.
     pub rate: u32,
-    /// So many requests a second are sent one by one. Where there are more, each that is sent stands for several.
+    /// The most requests per second that are simulated individually. Above this rate, each represents several.
     pub one_by_one: u32,
-    /// After this long without an answer an attempt has timed out.
+    /// Per attempt.
     pub timeout: SimDuration,
-    /// So many requests may be open; the next ones are held back until one is over. 0: any number.
+    /// The limit on requests in flight, beyond which requests are skipped; 0 means unlimited.
     pub concurrency: u32,
-    /// How often a request that nobody has answered is sent again.
+    /// Retries of a request that got no response.
     pub retries: u32,
-    /// So many connections are kept open and used in turn, as gRPC and HTTP with keep-alive do; 0: a new one for each request.
+    /// The size of the keep-alive pool, used round robin as with gRPC; 0 opens a connection per request.
     pub connections: u32,
-    /// How long it remembers an address before it asks the DNS again; zero: it asks for every connection.
+    /// How long a DNS result is cached; zero resolves for every connection.
     pub dns_cache: SimDuration,
     /// The namespace whose DNS search path it uses.
     pub namespace: Arc<str>,
-    /// Where it stands.
-    pub stand: LoadStand,
+    /// Where the requests come from.
+    pub stand: LoadSource,
 }
 
-/// Where a client stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LoadStand {
-    /// It is a program on this node.
+pub enum LoadSource {
+    /// A process on this node.
     Node(Arc<str>),
-    /// It sends as if it were this Pod, by namespace and name; while the Pod does not run, nothing is sent.
+    /// This Pod, by namespace and name. Nothing is sent while the Pod is not running.
     Pod(Arc<str>, Arc<str>),
-    /// It is outside the cluster.
+    /// Outside the cluster.
     Outside,
 }
 
 impl Default for LoadSpec {
-    /// One request a second from outside, to nobody yet.
+    /// One request a second from outside the cluster, with no host set.
     fn default() -> Self {
         Self {
             name: Arc::default(),
@@ -65,19 +59,19 @@ impl Default for LoadSpec {
             connections: 0,
             dns_cache: SimDuration::ZERO,
             namespace: "default".into(),
-            stand: LoadStand::Outside,
+            stand: LoadSource::Outside,
         }
     }
 }
 
 impl LoadSpec {
-    /// For how many requests each stands that is sent.
+    /// The number of requests that each simulated request represents.
     #[must_use]
     pub fn weight(&self) -> u32 {
         self.rate.max(1).div_ceil(self.one_by_one.max(1))
     }
 
-    /// Time between two that are sent.
+    /// The time between two simulated requests.
     #[must_use]
     pub fn interval(&self) -> SimDuration {
         SimDuration::from_secs(u64::from(self.weight())) / u64::from(self.rate.max(1))

@@ -8,27 +8,29 @@ use sha2::{Digest, Sha256};
 use super::mode::Mode;
 use super::route::{Choice, Pick};
 
-/// How many letters of a hash a chain of iptables has in its name. Source: `pkg/proxy/iptables/proxier.go`, `portProtoHash`.
-const IPTABLES_LETTERS: usize = 16;
-/// The same of nftables. Source: `pkg/proxy/nftables/proxier.go`, `hashAndTruncate`.
-const NFTABLES_LETTERS: usize = 8;
+/// Source: `pkg/proxy/iptables/proxier.go`, `portProtoHash`.
+const IPTABLES_HASH_LEN: usize = 16;
+/// Source: `pkg/proxy/nftables/proxier.go`, `hashAndTruncate`.
+const NFTABLES_HASH_LEN: usize = 8;
 
-/// The way through the rules of a node, first to last, and how the endpoint was picked.
+/// Describes the chains that a connection traverses, and how the endpoint was picked.
 #[must_use]
 pub fn path(mode: Mode, choice: &Choice) -> String {
     let port = port_name(choice);
     let mut text = match mode {
         Mode::Iptables => iptables(choice, &port),
-        Mode::Ipvs => format!("virtual server {} {} rr > {} Masq", choice.protocol, choice.asked, choice.to),
+        Mode::Ipvs => {
+            format!("virtual server {} {} rr > {} Masq", choice.protocol, choice.original_destination, choice.to)
+        }
         Mode::Nftables => nftables(choice),
     };
-    let how = match choice.pick {
-        Pick::Chance => "by chance",
-        Pick::Turn => "its turn",
-        Pick::Again => "the same as before (sessionAffinity: ClientIP)",
-        Pick::Kept => "the same as before (the kernel remembers the socket)",
+    let selection = match choice.pick {
+        Pick::Random => "by chance",
+        Pick::RoundRobin => "its turn",
+        Pick::SessionAffinity => "the same as before (sessionAffinity: ClientIP)",
+        Pick::UdpFlow => "the same as before (the kernel remembers the socket)",
     };
-    write!(text, "; 1 of {}, {how}", choice.among).unwrap_or_default();
+    write!(text, "; 1 of {}, {selection}", choice.candidate_count).unwrap_or_default();
     text
 }
 
@@ -41,8 +43,8 @@ fn port_name(choice: &Choice) -> String {
 
 fn iptables(choice: &Choice, port: &str) -> String {
     let protocol = choice.protocol.to_lowercase();
-    let service = hash(&format!("{port}{protocol}"), IPTABLES_LETTERS);
-    let endpoint = hash(&format!("{port}{protocol}{}", choice.to), IPTABLES_LETTERS);
+    let service = hash(&format!("{port}{protocol}"), IPTABLES_HASH_LEN);
+    let endpoint = hash(&format!("{port}{protocol}{}", choice.to), IPTABLES_HASH_LEN);
     let first = if choice.is_node_port { "KUBE-NODEPORTS" } else { "KUBE-SERVICES" };
     let external = if choice.is_external { format!(" > KUBE-EXT-{service}") } else { String::new() };
     let kind = if choice.is_local { "KUBE-SVL" } else { "KUBE-SVC" };
@@ -52,7 +54,7 @@ fn iptables(choice: &Choice, port: &str) -> String {
 fn nftables(choice: &Choice) -> String {
     let (namespace, name) = &choice.service;
     let base = format!("{namespace}/{name}/{}/{}", choice.protocol.to_lowercase(), choice.port);
-    let named = |base: &str| format!("{}-{base}", hash(base, NFTABLES_LETTERS));
+    let named = |base: &str| format!("{}-{base}", hash(base, NFTABLES_HASH_LEN));
     let first = if choice.is_node_port { "@service-nodeports" } else { "@service-ips" };
     let external = if choice.is_external { format!(" > external-{}", named(&base)) } else { String::new() };
     let kind = if choice.is_local { "local" } else { "service" };
@@ -61,12 +63,12 @@ fn nftables(choice: &Choice) -> String {
 }
 
 /// The first letters of a SHA-256 in base 32 (RFC 4648).
-fn hash(text: &str, letters: usize) -> String {
+fn hash(text: &str, length: usize) -> String {
     const ALPHABET: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     let digest = Sha256::digest(text.as_bytes());
     let bit = |index: usize| usize::from(digest[index / 8] >> (7 - index % 8) & 1);
     let letter = |number: usize| (0..5).fold(0, |value, place| value << 1 | bit(number * 5 + place));
-    (0..letters).map(|number| char::from(ALPHABET[letter(number)])).collect()
+    (0..length).map(|number| char::from(ALPHABET[letter(number)])).collect()
 }
 
 #[cfg(test)]
@@ -81,33 +83,33 @@ mod tests {
     fn chains_are_named_as_on_a_real_node() {
         let to: SocketAddr = "10.180.0.1:80".parse().unwrap();
         let mut choice = Choice {
-            asked: "172.30.0.41:80".parse().unwrap(),
+            original_destination: "172.30.0.41:80".parse().unwrap(),
             to,
             service: ("ns1".into(), "svc1".into()),
             protocol: "TCP",
             port: "p80".into(),
             pod: Arc::default(),
             node: Arc::default(),
-            among: 1,
-            pick: Pick::Chance,
+            candidate_count: 1,
+            pick: Pick::Random,
             is_sticky: false,
             is_node_port: false,
             is_external: false,
             is_local: false,
-            masked_by: None,
+            masqueraded_by: None,
         };
-        let shown = |mode, choice: &Choice| path(mode, choice);
+        let describe = |mode, choice: &Choice| path(mode, choice);
         assert_eq!(
-            shown(Mode::Iptables, &choice),
+            describe(Mode::Iptables, &choice),
             "KUBE-SERVICES > KUBE-SVC-XPGD46QRK7WJZT7O > KUBE-SEP-SXIVWICOYRO3J4NJ; 1 of 1, by chance"
         );
         assert_eq!(
-            shown(Mode::Nftables, &choice),
+            describe(Mode::Nftables, &choice),
             "@service-ips > service-ULMVA6XW-ns1/svc1/tcp/p80 > endpoint-5OJB2KTY-ns1/svc1/tcp/p80__10.180.0.1/80; 1 of 1, by chance"
         );
-        choice.pick = Pick::Turn;
+        choice.pick = Pick::RoundRobin;
         assert_eq!(
-            shown(Mode::Ipvs, &choice),
+            describe(Mode::Ipvs, &choice),
             "virtual server TCP 172.30.0.41:80 rr > 10.180.0.1:80 Masq; 1 of 1, its turn"
         );
     }

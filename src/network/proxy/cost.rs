@@ -1,4 +1,4 @@
-//! What rules cost: how many there are, how long a change takes, and how long the first packet of a connection looks for its own.
+//! The cost model of kube-proxy: rule count, sync time and first-packet lookup time.
 //!
 //! Only what grows with the cluster is counted; what a small one needs is in `delays.proxy`. The figures are derived from what was
 //! published, and good to a factor of two.
@@ -11,29 +11,27 @@ use podlab_model::core::Service;
 use super::mode::Mode;
 use crate::endpoint::Endpoints;
 
-/// What a rule adds to a change in nanoseconds, when the kernel takes in the whole table. Source: KEP-3453: in the test with 5,000 nodes
-/// and 150,000 Pods (some 450,000 rules) half of all changes were in force after 5 s, at one round a second.
+/// Sync time per rule when the whole table is restored. Source: KEP-3453: with 5,000 nodes and 150,000 Pods (some 450,000
+/// rules), the median programming latency was 5 s, at one sync a second.
 const RESTORE_NANOS: u64 = 7_000;
-/// What a rule that a packet passes adds to its way, in nanoseconds. Source: measured with 4,500 rules of iptables: 215 cycles each.
+/// Latency per rule that a packet traverses. Source: measured with 4,500 iptables rules: 215 cycles each.
 const MATCH_NANOS: u64 = 70;
-/// What writing one element of a map, or one real server, takes in nanoseconds: a message to the kernel and back.
+/// The time to write one map element or IPVS real server: a round trip to the kernel.
 const ELEMENT_NANOS: u64 = 20_000;
 
-/// How much there is to program.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Size {
+pub struct RuleSetSize {
     /// Ports of Services.
     pub ports: u64,
-    /// Addresses with a port by which they are reached.
-    pub doors: u64,
+    /// Address and port pairs: cluster IPs, external IPs and node ports.
+    pub frontends: u64,
     /// Endpoints, once for every port.
     pub endpoints: u64,
 }
 
-impl Size {
-    /// The size of one Service.
+impl RuleSetSize {
     #[must_use]
-    pub fn of(service: Option<&Service>, endpoints: &Endpoints) -> Self {
+    pub fn for_service(service: Option<&Service>, endpoints: &Endpoints) -> Self {
         let spec = service.and_then(|service| service.spec.as_ref());
         let Some(spec) = spec.filter(|spec| spec.cluster_ip.as_deref().is_some_and(|ip| ip != "None")) else {
             return Self::default();
@@ -42,86 +40,90 @@ impl Size {
         let external = spec.external_ips.as_ref().map_or(0, Vec::len) as u64;
         let (count, node_ports) =
             ports.fold((0, 0), |(all, open), port| (all + 1, open + u64::from(port.node_port.is_some())));
-        Self { ports: count, doors: count * (1 + external) + node_ports, endpoints: count * endpoints.len() as u64 }
+        Self { ports: count, frontends: count * (1 + external) + node_ports, endpoints: count * endpoints.len() as u64 }
     }
 
-    /// How many rules, virtual and real servers, or elements and rules that is on a node.
+    /// The number of iptables rules, IPVS virtual and real servers, or nftables elements and rules on a node.
     /// Source: what `pkg/proxy/{iptables,ipvs,nftables}/proxier.go` write for a port and for an endpoint.
     #[must_use]
-    pub const fn records(self, mode: Mode) -> u64 {
+    pub const fn rule_count(self, mode: Mode) -> u64 {
         match mode {
-            Mode::Iptables => self.doors + self.ports + 3 * self.endpoints,
-            Mode::Ipvs => self.doors + self.endpoints,
-            Mode::Nftables => self.doors + 2 * self.ports + 2 * self.endpoints,
+            Mode::Iptables => self.frontends + self.ports + 3 * self.endpoints,
+            Mode::Ipvs => self.frontends + self.endpoints,
+            Mode::Nftables => self.frontends + 2 * self.ports + 2 * self.endpoints,
         }
     }
 }
 
-impl AddAssign for Size {
+impl AddAssign for RuleSetSize {
     fn add_assign(&mut self, other: Self) {
         self.ports += other.ports;
-        self.doors += other.doors;
+        self.frontends += other.frontends;
         self.endpoints += other.endpoints;
     }
 }
 
-impl SubAssign for Size {
+impl SubAssign for RuleSetSize {
     fn sub_assign(&mut self, other: Self) {
         self.ports = self.ports.saturating_sub(other.ports);
-        self.doors = self.doors.saturating_sub(other.doors);
+        self.frontends = self.frontends.saturating_sub(other.frontends);
         self.endpoints = self.endpoints.saturating_sub(other.endpoints);
     }
 }
 
 impl Mode {
-    /// How long a node needs to put a change of `changed` into force, where there is `all`.
+    /// The time to program `changed` on a node whose whole rule set is `all`.
     #[must_use]
-    pub const fn sync_time(self, all: Size, changed: Size) -> SimDuration {
+    pub const fn sync_time(self, all: RuleSetSize, changed: RuleSetSize) -> SimDuration {
         let nanos = match self {
-            Self::Iptables => all.records(self) * RESTORE_NANOS,
-            Self::Ipvs | Self::Nftables => changed.records(self) * ELEMENT_NANOS,
+            Self::Iptables => all.rule_count(self) * RESTORE_NANOS,
+            Self::Ipvs | Self::Nftables => changed.rule_count(self) * ELEMENT_NANOS,
         };
         SimDuration::from_micros(nanos / 1_000)
     }
 
-    /// How long the first packet of a connection looks for its rule: on the average it passes half of them.
+    /// The rule lookup time of a connection's first packet. With iptables it traverses half the rules on average.
     #[must_use]
-    pub const fn lookup_time(self, all: Size) -> SimDuration {
+    pub const fn lookup_time(self, all: RuleSetSize) -> SimDuration {
         let nanos = match self {
-            Self::Iptables => all.doors / 2 * MATCH_NANOS,
+            Self::Iptables => all.frontends / 2 * MATCH_NANOS,
             Self::Ipvs | Self::Nftables => 0,
         };
         SimDuration::from_micros(nanos / 1_000)
     }
 }
 
-/// What it costs to lead connections in one way.
+/// The cost of one load balancing method.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cost {
     /// A mode of kube-proxy, or `balancer`: HAProxy or an Ingress controller, which go straight to endpoints.
-    pub way: &'static str,
+    pub method: &'static str,
     /// How many rules, servers or elements there are to write, on every node or in the balancer.
-    pub records: u64,
-    /// How long it takes until one endpoint more or less is in force.
-    pub change: SimDuration,
-    /// What is added to the first packet of a connection.
-    pub first_packet: SimDuration,
+    pub rule_count: u64,
+    /// The time to program one added or removed endpoint.
+    pub sync_time: SimDuration,
+    pub first_packet_latency: SimDuration,
 }
 
-/// Every way, for a cluster of so many Services with so many endpoints each. `hop` is the way between two machines: a balancer is one
-/// more to pass.
+/// Compares all methods for `services` Services with `endpoints` endpoints each. A balancer adds one `hop_latency`.
 #[must_use]
-pub fn compare(services: u64, endpoints: u64, hop: SimDuration) -> Vec<Cost> {
-    let of = |services: u64| Size { ports: services, doors: services, endpoints: services * endpoints };
-    let (all, one) = (of(services), of(1));
+pub fn compare(services: u64, endpoints: u64, hop_latency: SimDuration) -> Vec<Cost> {
+    let size_for =
+        |services: u64| RuleSetSize { ports: services, frontends: services, endpoints: services * endpoints };
+    let (all, one) = (size_for(services), size_for(1));
     let proxies = Mode::ALL.map(|mode| Cost {
-        way: mode.as_str(),
-        records: all.records(mode),
-        change: mode.sync_time(all, one),
-        first_packet: mode.lookup_time(all),
+        method: mode.as_str(),
+        rule_count: all.rule_count(mode),
+        sync_time: mode.sync_time(all, one),
+        first_packet_latency: mode.lookup_time(all),
     });
-    // One line for each server; one that comes or goes is told over the socket of the running process.
-    let change = SimDuration::from_micros(ELEMENT_NANOS / 1_000);
-    let balancer = Cost { way: "balancer", records: all.doors + all.endpoints, change, first_packet: hop };
+    // One configuration line per server; changes are applied through the runtime socket.
+    let sync_time = SimDuration::from_micros(ELEMENT_NANOS / 1_000);
+    let balancer = Cost {
+        method: "balancer",
+        rule_count: all.frontends + all.endpoints,
+        sync_time,
+        first_packet_latency: hop_latency,
+    };
     proxies.into_iter().chain([balancer]).collect()
 }

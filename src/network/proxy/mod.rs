@@ -1,17 +1,17 @@
-//! kube-proxy: how the nodes lead connections from the address of a Service to one of its endpoints.
+//! kube-proxy: routes connections from a Service address to one of its endpoints.
 //!
-//! All proxies of a cluster share one table of Services; what a node knows is that table as it was when the node last caught up.
-//! So a thousand nodes cost no more than one, and each has rules of its own age.
+//! All proxies share one versioned Service table; each node sees the version of its last sync. A thousand nodes therefore cost
+//! no more than one, yet each can have stale rules.
 //!
-//! Reading order: [`mode`], [`route`], [`memory`], [`chain`], [`cost`], [`conntrack`].
+//! Reading order: [`mode`], [`route`], [`affinity`], [`chain`], [`cost`], [`conntrack`].
 
+pub mod affinity;
 pub mod chain;
 pub mod conntrack;
 pub mod cost;
-pub mod memory;
 pub mod mode;
 pub mod route;
 
 pub use conntrack::Conntrack;
 pub use mode::{Mode, ProxySpec};
-pub use route::{Asker, Choice, Pick, Route, Why};
+pub use route::{BlockReason, Choice, ConnectionSource, Pick, Route};

@@ -1,4 +1,4 @@
-//! How the kube-proxies of a cluster are set up.
+//! kube-proxy configuration.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -7,18 +7,17 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Mode {
-    /// Chains of rules. A packet goes through one rule for every port of every Service until one fits, and a change has the kernel
-    /// take in the whole table again; endpoints are chosen by chance.
+    /// Chains of rules. A packet traverses one rule per Service port until one matches, and every change restores the whole
+    /// table; endpoints are chosen at random.
     #[default]
     Iptables,
-    /// Virtual servers of the kernel's load balancer, found at once; endpoints take turns.
+    /// Virtual servers of the kernel's load balancer, with constant-time lookup; endpoints are chosen round robin.
     Ipvs,
-    /// Maps, found at once; only what has changed is written; endpoints are chosen by chance.
+    /// Maps with constant-time lookup and incremental updates; endpoints are chosen at random.
     Nftables,
 }
 
 impl Mode {
-    /// Every mode.
     pub const ALL: [Self; 3] = [Self::Iptables, Self::Ipvs, Self::Nftables];
 
     /// As `--proxy-mode` names it.
@@ -32,17 +31,16 @@ impl Mode {
     }
 }
 
-/// The kube-proxies, the same on every node.
+/// The kube-proxy settings of every node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
 pub struct ProxySpec {
-    /// What they program: `iptables`, `ipvs` or `nftables`.
+    /// The proxy mode: `iptables`, `ipvs` or `nftables`.
     pub mode: Mode,
-    /// So many connections a node can keep in mind (`nf_conntrack_max`); a new one beyond that is dropped.
+    /// The size of each node's conntrack table (`nf_conntrack_max`); when it is full, new connections are dropped.
     pub conntrack_max: u32,
-    /// Of a hundred names that a program looks up, so many lose a question, and the program waits 5 s before it asks again. Kernels
-    /// before 5.0 lose one when two questions leave one socket at the same time; `options single-request-reopen` in a Pod's
-    /// `dnsConfig` keeps them apart.
+    /// The percentage of DNS lookups that lose a query, which the client retries after 5 s. Kernels before 5.0 drop one when
+    /// two queries leave a socket at the same time; `options single-request-reopen` in a Pod's `dnsConfig` avoids the race.
     #[serde(skip_serializing_if = "is_zero")]
     pub dns_race: u32,
 }

@@ -1,8 +1,8 @@
-//! Which endpoint a connection to a Service goes to, from this node, at this instant.
+//! kube-proxy's endpoint selection for one connection, with the rules that a node has programmed so far.
 //!
-//! Models what the rules of `pkg/proxy` choose: one of the ready endpoints; when all are on their way out, one of those that still
-//! serve; none at all is a refusal. Hints leave those that are near. A policy of `Local` leaves only the endpoints of the node whose
-//! rules decide; when there are endpoints elsewhere alone, the packet is dropped without a word.
+//! Models the rules of `pkg/proxy`: picks a ready endpoint or, if all are terminating, one that is still serving; without
+//! either, the connection is rejected. Topology hints narrow the choice. A traffic policy of `Local` allows only the routing
+//! node's endpoints; if all are on other nodes, the packet is dropped silently.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -11,46 +11,41 @@ use podlab_engine::{SimDuration, SimTime, Stream};
 use podlab_model::core::{Service, ServicePort};
 use podlab_model::metav1::IntOrString;
 
-use super::conntrack::UDP_STREAM_STAYS;
+use super::conntrack::UDP_STREAM_TIMEOUT;
 use super::mode::Mode;
 use crate::endpoint::Endpoint;
 use crate::network::Network;
 use crate::service_table::{ServiceName, Version};
 use crate::verdict::in_range;
 
-/// The addresses of Services. Source: kubeadm's default `networking.serviceSubnet`.
+/// Source: kubeadm's default `networking.serviceSubnet`.
 const SERVICE_RANGE: &str = "10.96.0.0/12";
-/// How long a client of a Service with affinity is remembered. Source: `DefaultClientIPServiceAffinitySeconds`.
+/// The default session affinity timeout. Source: `DefaultClientIPServiceAffinitySeconds`.
 const AFFINITY_SECONDS: i32 = 10_800;
 
 /// Where a connection goes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// To this very address: it is none of a Service.
+    /// Not a Service address: the destination is unchanged.
     Direct(SocketAddr),
     /// To an endpoint of a Service.
     Chosen(Box<Choice>),
-    /// Nowhere.
-    Stopped {
-        /// Whose address it is, as far as the node knows.
+    Blocked {
+        /// The Service that owns the address, if the node has rules for it.
         service: Option<ServiceName>,
-        /// What the rules say.
-        why: Why,
-        /// Whether the sender is told at once (`REJECT`); otherwise nobody answers (`DROP`).
+        reason: BlockReason,
+        /// True for `REJECT`, false for `DROP`.
         is_refused: bool,
     },
 }
 
-/// Why rules lead nowhere.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Why {
-    /// The Service has no endpoints.
+pub enum BlockReason {
     NoEndpoints,
-    /// The Service has endpoints, but its policy allows only those of a node that has none.
+    /// The traffic policy is `Local` and all endpoints are on other nodes.
     NoLocalEndpoints,
-    /// The Service has no such port.
     NoSuchPort,
-    /// The balancer of the Service does not let this sender in.
+    /// The source is not in `loadBalancerSourceRanges`.
     NotAllowed,
     /// An address of the range of Services, for which the node has no rule.
     NoRule,
@@ -59,8 +54,8 @@ pub enum Why {
 /// An endpoint, and how it was chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The address that was asked for.
-    pub asked: SocketAddr,
+    /// The destination before DNAT.
+    pub original_destination: SocketAddr,
     /// The address of a Pod or a machine.
     pub to: SocketAddr,
     /// The Service whose rule was used.
@@ -73,43 +68,37 @@ pub struct Choice {
     pub pod: Arc<str>,
     /// The node whose rules decided.
     pub node: Arc<str>,
-    /// How many endpoints it was chosen from.
-    pub among: usize,
-    /// How.
+    pub candidate_count: usize,
     pub pick: Pick,
-    /// Whether the client is to be remembered.
+    /// Whether the Service has session affinity.
     pub is_sticky: bool,
-    /// Whether it came by a node port.
     pub is_node_port: bool,
-    /// Whether it came by another address than the cluster's own.
+    /// Whether the destination was something other than the cluster IP.
     pub is_external: bool,
     /// Whether only endpoints of the node could be chosen.
     pub is_local: bool,
-    /// The node that puts its own address in the place of the sender's, so that replies come back over it.
-    pub masked_by: Option<Arc<str>>,
+    /// The node that applies SNAT, so that replies return through it.
+    pub masqueraded_by: Option<Arc<str>>,
 }
 
 /// How one of several endpoints is picked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pick {
-    /// By chance, each as likely as the others.
-    Chance,
-    /// One after another.
-    Turn,
-    /// The one that this client had before.
-    Again,
-    /// The one that this very socket had before: datagrams from one port are a connection to the node.
-    Kept,
+    Random,
+    RoundRobin,
+    /// The client's previous endpoint.
+    SessionAffinity,
+    /// The socket's previous endpoint: conntrack treats datagrams from one port as a connection.
+    UdpFlow,
 }
 
-/// Who opens a connection, as the first node sees it that handles the packet.
+/// The source of a connection, as seen by the first node that handles it.
 #[derive(Clone, Copy, Debug)]
-pub struct Asker<'a> {
-    /// The node: the sender's own, or the one over which it comes in.
+pub struct ConnectionSource<'a> {
+    /// The sender's node, or the entry node for external traffic.
     pub node: &'a Arc<str>,
-    /// The sender.
     pub from: Option<IpAddr>,
-    /// Its port, where it keeps to one.
+    /// The source port, if it is fixed.
     pub port: Option<u16>,
     /// Whether it comes from outside the cluster.
     pub is_outside: bool,
@@ -117,88 +106,87 @@ pub struct Asker<'a> {
     pub protocol: &'static str,
 }
 
-/// An endpoint with the port to use on it.
-type Usable<'a> = (&'a Endpoint, u16);
+type EndpointWithPort<'a> = (&'a Endpoint, u16);
 
 impl Network {
     /// Where a connection to `to` goes.
     #[must_use]
-    pub fn route(&self, asker: Asker<'_>, to: SocketAddr, now: SimTime, random: &mut Stream) -> Route {
+    pub fn route(&self, source: ConnectionSource<'_>, to: SocketAddr, now: SimTime, random: &mut Stream) -> Route {
         let by_address = self.table().by_ip(to.ip());
-        // The rule of a node port is there only for the node's own address: the node that is asked decides.
-        let asked = self.node_with(to.ip()).filter(|_| by_address.is_none());
-        let by_node_port = asked.and_then(|_| self.table().by_node_port(to.port()));
+        // A node port rule matches only the node's own address, so the addressed node does the routing.
+        let addressed_node = self.node_by_ip(to.ip()).filter(|_| by_address.is_none());
+        let by_node_port = addressed_node.and_then(|_| self.table().by_node_port(to.port()));
         let Some(name) = by_address.or(by_node_port) else { return self.without_service(to) };
-        let decides = asked.unwrap_or(asker.node);
-        let known = self.programmed(name, decides, now);
+        let routing_node = addressed_node.unwrap_or(source.node);
+        let known = self.programmed(name, routing_node, now);
         let Some((version, service)) = known.and_then(|version| Some((version, version.service.as_deref()?))) else {
             return self.without_service(to);
         };
-        let stopped = |why, is_refused| Route::Stopped { service: Some(name.clone()), why, is_refused };
+        let blocked = |reason, is_refused| Route::Blocked { service: Some(name.clone()), reason, is_refused };
         let mode = self.proxy().mode;
-        let Some(port) = port_of(service, to.port(), asker.protocol, by_address.is_none()) else {
-            // A chain lets pass what it does not know, and the packet leaves for nowhere.
-            return stopped(Why::NoSuchPort, mode != Mode::Iptables);
+        let Some(port) = port_of(service, to.port(), source.protocol, by_address.is_none()) else {
+            // In iptables mode no rule rejects the packet, so it leaves the node and is lost.
+            return blocked(BlockReason::NoSuchPort, mode != Mode::Iptables);
         };
-        let door = Door {
-            is_external: asked.is_some() || !is_cluster_ip(service, to.ip()),
-            // To the rules, the node's own traffic is traffic of the cluster; a virtual server knows no such difference.
-            is_own: !asker.is_outside && asker.node == decides && mode != Mode::Ipvs,
+        let frontend = Frontend {
+            is_external: addressed_node.is_some() || !is_cluster_ip(service, to.ip()),
+            // iptables and nftables treat the node's own traffic as internal; IPVS does not.
+            is_from_routing_node: !source.is_outside && source.node == routing_node && mode != Mode::Ipvs,
         };
-        let all = usable(version, port);
+        let all = usable_endpoints(version, port);
         if all.is_empty() {
-            return stopped(Why::NoEndpoints, true);
+            return blocked(BlockReason::NoEndpoints, true);
         }
-        if asker.is_outside && is_balancer(service, to.ip()) && !may_enter(service, asker.from) {
-            return stopped(Why::NotAllowed, false);
+        if source.is_outside && is_load_balancer_ip(service, to.ip()) && !is_source_allowed(service, source.from) {
+            return blocked(BlockReason::NotAllowed, false);
         }
-        let is_local = door.is_local_only(service);
-        let candidates = self.candidates(all, decides, is_local);
-        let socket = asker.port.filter(|_| asker.protocol == "UDP");
-        let from = Client { node: decides, ip: asker.from, socket, now };
+        let is_local = frontend.is_local_only(service);
+        let candidates = self.candidates(all, routing_node, is_local);
+        let udp_port = source.port.filter(|_| source.protocol == "UDP");
+        let from = Client { node: routing_node, ip: source.from, udp_port, now };
         let Some(((endpoint, number), pick)) = self.pick(name, service, port, &candidates, from, random) else {
-            return stopped(Why::NoLocalEndpoints, mode == Mode::Ipvs);
+            return blocked(BlockReason::NoLocalEndpoints, mode == Mode::Ipvs);
         };
-        let is_hairpin = asker.from == Some(endpoint.ip);
+        let is_hairpin = source.from == Some(endpoint.ip);
         Route::Chosen(Box::new(Choice {
-            asked: to,
+            original_destination: to,
             to: SocketAddr::new(endpoint.ip, number),
             service: name.clone(),
-            protocol: asker.protocol,
+            protocol: source.protocol,
             port: port.name.as_deref().unwrap_or_default().into(),
             pod: Arc::clone(&endpoint.pod),
-            node: Arc::clone(decides),
-            among: candidates.len(),
+            node: Arc::clone(routing_node),
+            candidate_count: candidates.len(),
             pick,
-            is_sticky: affinity(service).is_some(),
-            is_node_port: asked.is_some(),
-            is_external: door.is_external,
+            is_sticky: affinity_timeout(service).is_some(),
+            is_node_port: addressed_node.is_some(),
+            is_external: frontend.is_external,
             is_local,
-            masked_by: (is_hairpin || door.masks(service)).then(|| Arc::clone(decides)),
+            masqueraded_by: (is_hairpin || frontend.masquerades(service)).then(|| Arc::clone(routing_node)),
         }))
     }
 
-    /// What becomes of a packet that no rule takes.
+    /// The route of a packet that matches no rule.
     fn without_service(&self, to: SocketAddr) -> Route {
-        if self.node_with(to.ip()).is_none() && in_range(SERVICE_RANGE, to.ip()) {
-            return Route::Stopped { service: None, why: Why::NoRule, is_refused: false };
+        if self.node_by_ip(to.ip()).is_none() && in_range(SERVICE_RANGE, to.ip()) {
+            return Route::Blocked { service: None, reason: BlockReason::NoRule, is_refused: false };
         }
         Route::Direct(to)
     }
 
     /// The endpoints of which one is picked. Source: `pkg/proxy/topology.go`, `CategorizeEndpoints`.
-    fn candidates<'a>(&self, all: Vec<Usable<'a>>, node: &str, is_local: bool) -> Vec<Usable<'a>> {
+    fn candidates<'a>(&self, all: Vec<EndpointWithPort<'a>>, node: &str, is_local: bool) -> Vec<EndpointWithPort<'a>> {
         let all: Vec<_> = all.into_iter().filter(|(one, _)| !is_local || *one.node == *node).collect();
         let ready: Vec<_> = all.iter().filter(|(one, _)| one.is_ready).copied().collect();
         match (ready.is_empty(), is_local) {
             (true, _) => all,
             (false, true) => ready,
-            (false, false) => self.near(ready, node),
+            (false, false) => self.filter_by_hints(ready, node),
         }
     }
 
-    /// Those that hints name for this node, if every endpoint has hints and one fits; else for its zone, likewise; else all.
-    fn near<'a>(&self, ready: Vec<Usable<'a>>, node: &str) -> Vec<Usable<'a>> {
+    /// If every endpoint has hints, prefers those for this node, then those for its zone. Falls back to all.
+    fn filter_by_hints<'a>(&self, ready: Vec<EndpointWithPort<'a>>, node: &str) -> Vec<EndpointWithPort<'a>> {
         if ready.iter().any(|(one, _)| one.hints.is_none()) {
             return ready;
         }
@@ -206,9 +194,9 @@ impl Network {
         let by_node = |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| hints.is_for_node(node));
         let by_zone =
             |one: &Endpoint| one.hints.as_ref().is_some_and(|hints| zone.is_some_and(|zone| hints.is_for_zone(zone)));
-        let here: Vec<_> = ready.iter().filter(|(one, _)| by_node(one)).copied().collect();
-        let around: Vec<_> = ready.iter().filter(|(one, _)| by_zone(one)).copied().collect();
-        [here, around].into_iter().find(|some| !some.is_empty()).unwrap_or(ready)
+        let same_node: Vec<_> = ready.iter().filter(|(one, _)| by_node(one)).copied().collect();
+        let same_zone: Vec<_> = ready.iter().filter(|(one, _)| by_zone(one)).copied().collect();
+        [same_node, same_zone].into_iter().find(|some| !some.is_empty()).unwrap_or(ready)
     }
 
     fn pick<'a>(
@@ -216,67 +204,66 @@ impl Network {
         name: &ServiceName,
         service: &Service,
         port: &ServicePort,
-        candidates: &[Usable<'a>],
+        candidates: &[EndpointWithPort<'a>],
         from: Client<'_>,
         random: &mut Stream,
-    ) -> Option<(Usable<'a>, Pick)> {
-        // kube-proxy has the kernel forget the datagrams of an endpoint that is gone; where it does not run, nobody does.
-        let within = if from.socket.is_some() { Some(UDP_STREAM_STAYS) } else { affinity(service) };
-        let before = within
-            .zip(from.ip)
-            .and_then(|(within, ip)| self.memory().last(from.node, name, (ip, from.socket), within, from.now));
-        let is_it = |(one, number): &&Usable<'a>| before == Some(SocketAddr::new(one.ip, *number));
-        if let Some(again) = candidates.iter().find(is_it) {
-            return Some((*again, if from.socket.is_some() { Pick::Kept } else { Pick::Again }));
+    ) -> Option<(EndpointWithPort<'a>, Pick)> {
+        // kube-proxy clears the UDP conntrack entries of removed endpoints; while it is down, they remain.
+        let timeout = if from.udp_port.is_some() { Some(UDP_STREAM_TIMEOUT) } else { affinity_timeout(service) };
+        let previous = timeout.zip(from.ip).and_then(|(timeout, ip)| {
+            self.affinity().last_endpoint(from.node, name, (ip, from.udp_port), timeout, from.now)
+        });
+        let is_match = |(one, number): &&EndpointWithPort<'a>| previous == Some(SocketAddr::new(one.ip, *number));
+        if let Some(sticky) = candidates.iter().find(is_match) {
+            return Some((*sticky, if from.udp_port.is_some() { Pick::UdpFlow } else { Pick::SessionAffinity }));
         }
         if candidates.is_empty() {
             return None;
         }
         let (index, pick) = if self.proxy().mode == Mode::Ipvs {
             let port = port.name.as_deref().unwrap_or_default().into();
-            (self.memory().turn(from.node, name, &port) % candidates.len(), Pick::Turn)
+            (self.affinity().round_robin_index(from.node, name, &port) % candidates.len(), Pick::RoundRobin)
         } else {
-            (usize::try_from(random.below(candidates.len() as u64)).unwrap_or_default(), Pick::Chance)
+            (usize::try_from(random.below(candidates.len() as u64)).expect("below a length"), Pick::Random)
         };
         candidates.get(index).map(|chosen| (*chosen, pick))
     }
 }
 
-/// Who asks, as the node sees it that decides.
+/// The client as seen by the routing node.
 #[derive(Clone, Copy)]
 struct Client<'a> {
     node: &'a Arc<str>,
     ip: Option<IpAddr>,
-    /// The port of a UDP socket that is kept.
-    socket: Option<u16>,
+    /// The fixed source port of a UDP socket.
+    udp_port: Option<u16>,
     now: SimTime,
 }
 
-/// By which door a connection comes to a Service.
+/// How a connection addresses a Service.
 #[derive(Clone, Copy)]
-struct Door {
-    /// By a node port, an external address or that of a balancer.
+struct Frontend {
+    /// By node port, external IP or load balancer IP.
     is_external: bool,
-    /// From the very node whose rules decide. To its kube-proxy such traffic is traffic of the cluster, which
-    /// `externalTrafficPolicy` does not concern.
-    is_own: bool,
+    /// kube-proxy treats such traffic as internal, so `externalTrafficPolicy` does not apply.
+    is_from_routing_node: bool,
 }
 
-impl Door {
+impl Frontend {
     /// Whether only endpoints of the deciding node may be used.
     fn is_local_only(self, service: &Service) -> bool {
         let Some(spec) = &service.spec else { return false };
         let policy = match self {
             Self { is_external: false, .. } => &spec.internal_traffic_policy,
-            Self { is_own: false, .. } => &spec.external_traffic_policy,
-            Self { is_own: true, .. } => return false,
+            Self { is_from_routing_node: false, .. } => &spec.external_traffic_policy,
+            Self { is_from_routing_node: true, .. } => return false,
         };
         policy.as_deref() == Some("Local")
     }
 
-    /// Whether the deciding node hides the sender: what comes by an external door with the policy `Cluster`.
+    /// Whether SNAT applies: external traffic with the policy `Cluster`.
     /// Source: `pkg/proxy/iptables/proxier.go`, "masquerade traffic for … external destinations".
-    fn masks(self, service: &Service) -> bool {
+    fn masquerades(self, service: &Service) -> bool {
         let policy = service.spec.as_ref().and_then(|spec| spec.external_traffic_policy.as_deref());
         self.is_external && policy != Some("Local")
     }
@@ -286,35 +273,39 @@ fn is_cluster_ip(service: &Service, ip: IpAddr) -> bool {
     service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_ref()?.parse().ok()) == Some(ip)
 }
 
-/// Whether this is the address that a load balancer gave.
-fn is_balancer(service: &Service, ip: IpAddr) -> bool {
+fn is_load_balancer_ip(service: &Service, ip: IpAddr) -> bool {
     let ip = ip.to_string();
-    let points = service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref()).flatten();
-    points.filter_map(|point| point.ip.as_ref()).any(|known| *known == ip)
+    let ingresses =
+        service.status.iter().filter_map(|status| status.load_balancer.as_ref()?.ingress.as_ref()).flatten();
+    ingresses.filter_map(|ingress| ingress.ip.as_ref()).any(|known| *known == ip)
 }
 
 /// `spec.loadBalancerSourceRanges`.
-fn may_enter(service: &Service, from: Option<IpAddr>) -> bool {
+fn is_source_allowed(service: &Service, from: Option<IpAddr>) -> bool {
     let ranges = service.spec.as_ref().and_then(|spec| spec.load_balancer_source_ranges.as_deref()).unwrap_or_default();
     ranges.is_empty() || from.is_some_and(|ip| ranges.iter().any(|range| in_range(range, ip)))
 }
 
-/// How long a client is led to the same endpoint, if the Service wants that.
-fn affinity(service: &Service) -> Option<SimDuration> {
+/// `None` without `sessionAffinity: ClientIP`.
+fn affinity_timeout(service: &Service) -> Option<SimDuration> {
     let spec = service.spec.as_ref().filter(|spec| spec.session_affinity.as_deref() == Some("ClientIP"))?;
-    let told = spec.session_affinity_config.as_ref().and_then(|config| config.client_ip.as_ref()?.timeout_seconds);
-    Some(SimDuration::from_secs(u64::try_from(told.unwrap_or(AFFINITY_SECONDS)).unwrap_or_default()))
+    let configured =
+        spec.session_affinity_config.as_ref().and_then(|config| config.client_ip.as_ref()?.timeout_seconds);
+    Some(SimDuration::from_secs(
+        u64::try_from(configured.unwrap_or(AFFINITY_SECONDS)).expect("validation rejects negative timeouts"),
+    ))
 }
 
 fn port_of<'a>(service: &'a Service, number: u16, protocol: &str, by_node_port: bool) -> Option<&'a ServicePort> {
     let ports = service.spec.as_ref()?.ports.as_deref()?;
     let number = i32::from(number);
-    let is_it = |port: &&ServicePort| if by_node_port { port.node_port == Some(number) } else { port.port == number };
-    ports.iter().filter(|port| port.protocol.as_deref().unwrap_or("TCP") == protocol).find(is_it)
+    let is_match =
+        |port: &&ServicePort| if by_node_port { port.node_port == Some(number) } else { port.port == number };
+    ports.iter().filter(|port| port.protocol.as_deref().unwrap_or("TCP") == protocol).find(is_match)
 }
 
-/// The endpoints that rules may name, each with its port: the ready ones, and those that serve on their way out.
-fn usable<'a>(version: &'a Version, port: &ServicePort) -> Vec<Usable<'a>> {
+/// The endpoints that are ready, or terminating but still serving, each with its target port.
+fn usable_endpoints<'a>(version: &'a Version, port: &ServicePort) -> Vec<EndpointWithPort<'a>> {
     let name = port.name.as_deref().unwrap_or_default();
     let with_port = |endpoint: &'a Endpoint| Some((endpoint, target_port(endpoint, port, name)?));
     let is_usable = |endpoint: &&Endpoint| endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating);

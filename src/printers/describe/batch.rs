@@ -1,19 +1,19 @@
-//! Jobs and CronJobs.
+//! `kubectl describe` for Jobs and CronJobs.
 
-use super::pod::controlled_by;
+use super::pod::write_controlled_by;
 use super::pod_template;
-use super::text::{Text, or_none};
+use super::writer::{DescribeWriter, or_none};
 use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::age::human_seconds;
 use podlab_model::batch::{CronJob, Job, JobStatus};
 use podlab_model::selector::format_typed;
 
-/// How many letters of a list of indexes are shown. Source: `capIndexesListOrNone`.
+/// Maximum printed length of an index list, in characters. Source: `capIndexesListOrNone`.
 const INDEXES_MAX: usize = 50;
 const UNSET: &str = "<unset>";
 
-pub(super) fn job(text: &mut Text, job: &Job) {
+pub(super) fn describe_job(text: &mut DescribeWriter, job: &Job) {
     let (meta, spec) = (&job.metadata, job.spec.clone().unwrap_or_default());
     let status = job.status.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
@@ -23,7 +23,7 @@ pub(super) fn job(text: &mut Text, job: &Job) {
     }
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
-    controlled_by(text, meta);
+    write_controlled_by(text, meta);
     if let Some(parallelism) = spec.parallelism {
         text.field(0, "Parallelism", parallelism);
     }
@@ -33,7 +33,7 @@ pub(super) fn job(text: &mut Text, job: &Job) {
     text.optional(0, "Backoff Limit", spec.backoff_limit.map(|limit| limit.to_string()).as_deref());
     let ttl = spec.ttl_seconds_after_finished.map(|seconds| seconds.to_string());
     text.optional(0, "TTL Seconds After Finished", ttl.as_deref());
-    times(text, &status);
+    write_times(text, &status);
     let deadline = spec.active_deadline_seconds.map(|seconds| format!("{seconds}s"));
     text.optional(0, "Active Deadline Seconds", deadline.as_deref());
     let ready = status.ready.map_or_else(String::new, |ready| format!(" ({ready} Ready)"));
@@ -42,18 +42,18 @@ pub(super) fn job(text: &mut Text, job: &Job) {
     text.field(0, "Pods Statuses", format_args!("{active} Active{ready} / {succeeded} Succeeded / {failed} Failed"));
     if spec.completion_mode.as_deref() == Some("Indexed") {
         let indexes = status.completed_indexes.unwrap_or_default();
-        let shown = match indexes.get(..INDEXES_MAX) {
+        let capped = match indexes.get(..INDEXES_MAX) {
             Some(start) if indexes.len() > INDEXES_MAX => {
                 format!("{}...", start.rsplit_once(',').map_or(start, |(whole, _)| whole))
             }
             _ => or_none(&indexes).to_owned(),
         };
-        text.field(0, "Completed Indexes", shown);
+        text.field(0, "Completed Indexes", capped);
     }
     pod_template::describe(text, &spec.template);
 }
 
-fn times(text: &mut Text, status: &JobStatus) {
+fn write_times(text: &mut DescribeWriter, status: &JobStatus) {
     if status.start_time.is_some() {
         text.field(0, "Start Time", rfc1123(status.start_time.as_ref()));
     }
@@ -65,10 +65,10 @@ fn times(text: &mut Text, status: &JobStatus) {
     }
 }
 
-pub(super) fn cron_job(text: &mut Text, job: &CronJob) {
+pub(super) fn describe_cron_job(text: &mut DescribeWriter, job: &CronJob) {
     let (meta, spec) = (&job.metadata, &job.spec);
     let number = |number: Option<i32>| number.map_or_else(|| UNSET.to_owned(), |number| number.to_string());
-    text.head(meta);
+    text.header(meta);
     text.field(0, "Schedule", &spec.schedule);
     text.field(0, "Concurrency Policy", spec.concurrency_policy.as_deref().unwrap_or_default());
     let suspend = match spec.suspend {

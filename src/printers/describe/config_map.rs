@@ -1,10 +1,10 @@
-//! ConfigMaps.
+//! `kubectl describe` for ConfigMaps.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::core::ConfigMap;
 
-pub(super) fn describe(text: &mut Text, map: &ConfigMap) {
-    text.head(&map.metadata);
+pub(super) fn describe(text: &mut DescribeWriter, map: &ConfigMap) {
+    text.header(&map.metadata);
     text.line(0, "\nData\n====");
     for (key, value) in map.data.iter().flatten() {
         text.line(0, format_args!("{key}:\n----\n{value}\n"));

@@ -1,7 +1,7 @@
-//! Containers of Pods and of templates.
+//! The container sections of `kubectl describe`, for Pods and templates.
 
 use super::environment;
-use super::text::{Text, or_none, title_bool};
+use super::writer::{DescribeWriter, or_none, title_bool};
 use crate::date::rfc1123;
 use podlab_model::Pod;
 use podlab_model::core::{Container, ContainerPort, ContainerState, ContainerStatus, Probe, ResourceRequirements};
@@ -9,29 +9,29 @@ use podlab_model::metav1::IntOrString;
 
 /// A block of containers; `pod` is absent in templates, which indent the block by two blanks.
 pub(super) fn describe(
-    text: &mut Text,
+    text: &mut DescribeWriter,
     title: &str,
     containers: &[Container],
     statuses: Option<&[ContainerStatus]>,
     pod: Option<&Pod>,
 ) {
-    let space = if pod.is_none() { "  " } else { "" };
-    text.line(0, format_args!("{space}{title}:{}", if containers.is_empty() { " <none>" } else { "" }));
+    let indent = if pod.is_none() { "  " } else { "" };
+    text.line(0, format_args!("{indent}{title}:{}", if containers.is_empty() { " <none>" } else { "" }));
     for container in containers {
         let status = statuses.into_iter().flatten().find(|status| status.name == container.name);
         text.line(1, format_args!("{}{}:", if pod.is_none() { " " } else { "" }, container.name));
-        basics(text, container, status);
-        command(text, container);
+        write_basic_info(text, container, status);
+        write_command(text, container);
         if let Some(status) = status {
-            state(text, "State", &status.state.clone().unwrap_or_default());
+            write_state(text, "State", &status.state.clone().unwrap_or_default());
             if let Some(last) = status.last_state.as_ref().filter(|last| last.terminated.is_some()) {
-                state(text, "Last State", last);
+                write_state(text, "Last State", last);
             }
             text.field(2, "Ready", title_bool(status.ready));
             text.field(2, "Restart Count", status.restart_count);
         }
-        if let Some(wanted) = &container.resources {
-            resources(text, wanted, 2);
+        if let Some(requirements) = &container.resources {
+            write_resources(text, requirements, 2);
         }
         let probes = [
             ("Liveness", &container.liveness_probe),
@@ -44,11 +44,11 @@ pub(super) fn describe(
             }
         }
         environment::describe(text, container, pod);
-        mounts(text, container);
+        write_mounts(text, container);
     }
 }
 
-fn basics(text: &mut Text, container: &Container, status: Option<&ContainerStatus>) {
+fn write_basic_info(text: &mut DescribeWriter, container: &Container, status: Option<&ContainerStatus>) {
     if let Some(status) = status {
         text.field(2, "Container ID", status.container_id.as_deref().unwrap_or_default());
     }
@@ -57,8 +57,8 @@ fn basics(text: &mut Text, container: &Container, status: Option<&ContainerStatu
         text.field(2, "Image ID", &status.image_id);
     }
     let ports = container.ports.as_deref().unwrap_or_default();
-    port_field(text, "Port", &port_list(ports, |port| port.container_port));
-    port_field(text, "Host Port", &port_list(ports, |port| port.host_port.unwrap_or(0)));
+    write_ports(text, "Port", &port_list(ports, |port| port.container_port));
+    write_ports(text, "Host Port", &port_list(ports, |port| port.host_port.unwrap_or(0)));
     let profile = container.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
     if let Some(profile) = profile {
         text.field(2, "SeccompProfile", &profile.type_);
@@ -76,7 +76,7 @@ fn port_list(ports: &[ContainerPort], number: impl Fn(&ContainerPort) -> i32) ->
     ports.iter().map(text).collect::<Vec<_>>().join(", ")
 }
 
-fn port_field(text: &mut Text, name: &str, list: &str) {
+fn write_ports(text: &mut DescribeWriter, name: &str, list: &str) {
     if list.contains(',') {
         text.field(2, &format!("{name}s"), list);
     } else {
@@ -84,16 +84,16 @@ fn port_field(text: &mut Text, name: &str, list: &str) {
     }
 }
 
-fn command(text: &mut Text, container: &Container) {
-    for (title, words) in [("Command", &container.command), ("Args", &container.args)] {
-        if let Some(words) = words.as_ref().filter(|words| !words.is_empty()) {
+fn write_command(text: &mut DescribeWriter, container: &Container) {
+    for (title, args) in [("Command", &container.command), ("Args", &container.args)] {
+        if let Some(args) = args.as_ref().filter(|args| !args.is_empty()) {
             text.line(2, format_args!("{title}:"));
-            words.iter().flat_map(|word| word.split('\n')).for_each(|line| text.line(3, line));
+            args.iter().flat_map(|arg| arg.split('\n')).for_each(|line| text.line(3, line));
         }
     }
 }
 
-fn state(text: &mut Text, title: &str, state: &ContainerState) {
+fn write_state(text: &mut DescribeWriter, title: &str, state: &ContainerState) {
     if let Some(running) = &state.running {
         text.field(2, title, "Running");
         text.field(3, "Started", rfc1123(running.started_at.as_ref()));
@@ -113,7 +113,7 @@ fn state(text: &mut Text, title: &str, state: &ContainerState) {
     }
 }
 
-pub(super) fn resources(text: &mut Text, resources: &ResourceRequirements, level: usize) {
+pub(super) fn write_resources(text: &mut DescribeWriter, resources: &ResourceRequirements, level: usize) {
     for (title, amounts) in [("Limits", &resources.limits), ("Requests", &resources.requests)] {
         if let Some(amounts) = amounts.as_ref().filter(|amounts| !amounts.is_empty()) {
             text.line(level, format_args!("{title}:"));
@@ -124,7 +124,7 @@ pub(super) fn resources(text: &mut Text, resources: &ResourceRequirements, level
 
 fn probe_text(probe: &Probe) -> String {
     let number = |value: Option<i32>| value.unwrap_or(0);
-    let pace = format!(
+    let timing = format!(
         "delay={}s timeout={}s period={}s #success={} #failure={}",
         number(probe.initial_delay_seconds),
         number(probe.timeout_seconds),
@@ -133,22 +133,22 @@ fn probe_text(probe: &Probe) -> String {
         number(probe.failure_threshold)
     );
     if let Some(exec) = &probe.exec {
-        return format!("exec [{}] {pace}", exec.command.clone().unwrap_or_default().join(" "));
+        return format!("exec [{}] {timing}", exec.command.clone().unwrap_or_default().join(" "));
     }
     if let Some(get) = &probe.http_get {
         let scheme = get.scheme.as_deref().unwrap_or_default().to_lowercase();
         let scheme = if scheme.is_empty() { scheme } else { format!("{scheme}:") };
         let (host, port) = (get.host.as_deref().unwrap_or_default(), int_or_string(&get.port));
-        return format!("http-get {scheme}//{host}:{port}{} {pace}", get.path.as_deref().unwrap_or_default());
+        return format!("http-get {scheme}//{host}:{port}{} {timing}", get.path.as_deref().unwrap_or_default());
     }
     if let Some(socket) = &probe.tcp_socket {
         let host = socket.host.as_deref().unwrap_or_default();
-        return format!("tcp-socket {host}:{} {pace}", int_or_string(&socket.port));
+        return format!("tcp-socket {host}:{} {timing}", int_or_string(&socket.port));
     }
     if let Some(grpc) = &probe.grpc {
-        return format!("grpc <pod>:{} {} {pace}", grpc.port, grpc.service.as_deref().unwrap_or_default());
+        return format!("grpc <pod>:{} {} {timing}", grpc.port, grpc.service.as_deref().unwrap_or_default());
     }
-    format!("unknown {pace}")
+    format!("unknown {timing}")
 }
 
 pub(super) fn int_or_string(value: &IntOrString) -> String {
@@ -158,7 +158,7 @@ pub(super) fn int_or_string(value: &IntOrString) -> String {
     }
 }
 
-fn mounts(text: &mut Text, container: &Container) {
+fn write_mounts(text: &mut DescribeWriter, container: &Container) {
     let mut mounts: Vec<_> = container.volume_mounts.iter().flatten().collect();
     text.line(2, if mounts.is_empty() { "Mounts:\t<none>" } else { "Mounts:" });
     mounts.sort_by_key(|mount| &mount.mount_path);

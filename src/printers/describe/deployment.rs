@@ -1,11 +1,11 @@
-//! Deployments.
+//! `kubectl describe` for Deployments.
 
 use std::sync::Arc;
 
 use super::container::int_or_string;
 use super::pod_template;
 use super::related::Related;
-use super::text::{Text, or_none};
+use super::writer::{DescribeWriter, or_none};
 use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet};
@@ -13,10 +13,9 @@ use podlab_model::core::PodTemplateSpec;
 use podlab_model::metav1::IntOrString;
 use podlab_model::selector::format_typed;
 
-/// The label by which a Deployment tells its ReplicaSets apart.
 const TEMPLATE_HASH: &str = "pod-template-hash";
 
-pub(super) fn describe(text: &mut Text, deployment: &Deployment, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, deployment: &Deployment, related: &Related<'_>) {
     let meta = &deployment.metadata;
     let spec = deployment.spec.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
@@ -25,7 +24,7 @@ pub(super) fn describe(text: &mut Text, deployment: &Deployment, related: &Relat
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
-    replicas(text, deployment);
+    write_replicas(text, deployment);
     let strategy = spec.strategy.clone().unwrap_or_default();
     text.field(0, "StrategyType", strategy.type_.unwrap_or_default());
     text.field(0, "MinReadySeconds", spec.min_ready_seconds.unwrap_or(0));
@@ -45,10 +44,10 @@ pub(super) fn describe(text: &mut Text, deployment: &Deployment, related: &Relat
             text.line(1, format_args!("{} \t{}\t{reason}", condition.type_, condition.status));
         }
     }
-    replica_sets(text, deployment, related);
+    write_replica_sets(text, deployment, related);
 }
 
-fn replicas(text: &mut Text, deployment: &Deployment) {
+fn write_replicas(text: &mut DescribeWriter, deployment: &Deployment) {
     let desired = deployment.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(0);
     let status = deployment.status.clone().unwrap_or_default();
     let count = |value: Option<i32>| value.unwrap_or(0);
@@ -60,15 +59,15 @@ fn replicas(text: &mut Text, deployment: &Deployment) {
     text.field(0, "Replicas", counts);
 }
 
-fn replica_sets(text: &mut Text, deployment: &Deployment, related: &Related<'_>) {
+fn write_replica_sets(text: &mut DescribeWriter, deployment: &Deployment, related: &Related<'_>) {
     let uid = deployment.metadata.uid();
     let owned = |set: &&Arc<ReplicaSet>| set.metadata.controller().is_some_and(|owner| owner.uid == uid);
-    let mut sets: Vec<&Arc<ReplicaSet>> = related.of::<ReplicaSet>().filter(owned).collect();
+    let mut sets: Vec<&Arc<ReplicaSet>> = related.of_kind::<ReplicaSet>().filter(owned).collect();
     if sets.is_empty() {
         return;
     }
     let template = deployment.spec.as_ref().map(|spec| without_hash(&spec.template));
-    // Of several equal ones the oldest is the new one (`FindNewReplicaSet`).
+    // The oldest ReplicaSet with a matching template is the new one (`FindNewReplicaSet`).
     sets.sort_by_key(|set| set.metadata.created_at());
     let is_new = |set: &&Arc<ReplicaSet>| {
         let own = set.spec.as_ref().and_then(|spec| spec.template.as_ref()).map(without_hash);

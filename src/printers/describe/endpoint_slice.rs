@@ -1,12 +1,12 @@
-//! EndpointSlices.
+//! `kubectl describe` for EndpointSlices.
 
-use super::text::{Text, or_none};
+use super::writer::{DescribeWriter, or_none};
 use podlab_model::discovery::{Endpoint, EndpointSlice};
 
 const UNSET: &str = "<unset>";
 
-pub(super) fn describe(text: &mut Text, slice: &EndpointSlice) {
-    text.head(&slice.metadata);
+pub(super) fn describe(text: &mut DescribeWriter, slice: &EndpointSlice) {
+    text.header(&slice.metadata);
     text.field(0, "AddressType", &slice.address_type);
     match slice.ports.as_deref().filter(|ports| !ports.is_empty()) {
         None => text.line(0, "Ports: <unset>"),
@@ -30,7 +30,7 @@ pub(super) fn describe(text: &mut Text, slice: &EndpointSlice) {
     }
 }
 
-fn describe_endpoint(text: &mut Text, endpoint: &Endpoint) {
+fn describe_endpoint(text: &mut DescribeWriter, endpoint: &Endpoint) {
     text.field(1, "- Addresses", or_none(&endpoint.addresses.join(", ")));
     text.line(2, "Conditions:");
     let ready = endpoint.conditions.as_ref().and_then(|conditions| conditions.ready);

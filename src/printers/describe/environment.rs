@@ -1,19 +1,19 @@
-//! Environment variables of containers, with the values that can be told without a node.
+//! The `Environment` section of `kubectl describe`, with the values that kubectl can resolve client-side.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::core::{Container, EnvFromSource, EnvVar, EnvVarSource, ResourceFieldSelector};
 use podlab_model::{Meta, Pod, Quantity};
 
-pub(super) fn describe(text: &mut Text, container: &Container, pod: Option<&Pod>) {
+pub(super) fn describe(text: &mut DescribeWriter, container: &Container, pod: Option<&Pod>) {
     if let Some(sources) = container.env_from.as_ref().filter(|sources| !sources.is_empty()) {
         text.line(2, "Environment Variables from:");
-        sources.iter().for_each(|source| text.line(3, from_line(source)));
+        sources.iter().for_each(|source| text.line(3, env_from_line(source)));
     }
     let variables = container.env.as_deref().unwrap_or_default();
     text.line(2, if variables.is_empty() { "Environment:\t<none>" } else { "Environment:" });
     for variable in variables {
         match &variable.value_from {
-            Some(source) => referenced(text, variable, source, container, pod),
+            Some(source) => write_value_from(text, variable, source, container, pod),
             None => {
                 let mut lines = variable.value.as_deref().unwrap_or_default().split('\n');
                 text.field(3, &variable.name, lines.next().unwrap_or_default());
@@ -23,7 +23,7 @@ pub(super) fn describe(text: &mut Text, container: &Container, pod: Option<&Pod>
     }
 }
 
-fn from_line(source: &EnvFromSource) -> String {
+fn env_from_line(source: &EnvFromSource) -> String {
     let (from, name, optional) = match (&source.config_map_ref, &source.secret_ref) {
         (Some(map), _) => ("ConfigMap", map.name.as_str(), map.optional),
         (None, Some(secret)) => ("Secret", secret.name.as_str(), secret.optional),
@@ -34,7 +34,13 @@ fn from_line(source: &EnvFromSource) -> String {
     format!("{name}\t{from}{prefix}\tOptional: {}", optional.unwrap_or(false))
 }
 
-fn referenced(text: &mut Text, variable: &EnvVar, source: &EnvVarSource, container: &Container, pod: Option<&Pod>) {
+fn write_value_from(
+    text: &mut DescribeWriter,
+    variable: &EnvVar,
+    source: &EnvVarSource,
+    container: &Container,
+    pod: Option<&Pod>,
+) {
     let name = &variable.name;
     if let Some(field) = &source.field_ref {
         let value = pod.map(|pod| pod_field(pod, &field.field_path)).unwrap_or_default();
@@ -51,15 +57,15 @@ fn referenced(text: &mut Text, variable: &EnvVar, source: &EnvVarSource, contain
     }
 }
 
-/// What kubectl can tell of a Pod's own fields (`ExtractFieldPathAsString`): its metadata.
+/// kubectl resolves only metadata fields (`ExtractFieldPathAsString`).
 fn pod_field(pod: &Pod, path: &str) -> String {
     let meta = &pod.metadata;
     match path {
         "metadata.name" => meta.name().to_owned(),
         "metadata.namespace" => meta.namespace().to_owned(),
         "metadata.uid" => meta.uid().to_owned(),
-        "metadata.labels" => quoted(meta.labels.as_ref()),
-        "metadata.annotations" => quoted(meta.annotations.as_ref()),
+        "metadata.labels" => format_map(meta.labels.as_ref()),
+        "metadata.annotations" => format_map(meta.annotations.as_ref()),
         _ => {
             let key = |prefix: &str| path.strip_prefix(prefix).and_then(|rest| rest.strip_suffix("']"));
             let label = key("metadata.labels['").and_then(|key| meta.label(key));
@@ -68,7 +74,7 @@ fn pod_field(pod: &Pod, path: &str) -> String {
     }
 }
 
-fn quoted(map: Option<&std::collections::BTreeMap<String, String>>) -> String {
+fn format_map(map: Option<&std::collections::BTreeMap<String, String>>) -> String {
     let lines = map.into_iter().flatten().map(|(key, value)| format!("{key}={value:?}"));
     lines.collect::<Vec<_>>().join("\n")
 }

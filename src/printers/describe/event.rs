@@ -1,6 +1,6 @@
-//! Events: one line of another object's description, or described themselves.
+//! Events in `kubectl describe`: the rows of the `Events` section, and Event objects.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use crate::date::{rfc1123, rfc1123_micro, since, since_micro};
 use podlab_engine::SimTime;
 use podlab_model::core::Event;
@@ -39,9 +39,9 @@ pub fn event_line(event: &Event, now: SimTime) -> String {
     format!("{}\t{}\t{age}\t{source}\t{message}", text(&event.type_), text(&event.reason))
 }
 
-/// An event of its own: upstream has no description for it and prints its fields.
-pub(super) fn describe(text: &mut Text, event: &Event) {
-    text.head(&event.metadata);
+/// Upstream has no describer for Events and prints their fields.
+pub(super) fn describe(text: &mut DescribeWriter, event: &Event) {
+    text.header(&event.metadata);
     text.optional(0, "Action", event.action.as_deref());
     text.field(0, "API Version", "v1");
     text.optional(0, "Count", event.count.map(|count| count.to_string()).as_deref());
@@ -53,15 +53,15 @@ pub(super) fn describe(text: &mut Text, event: &Event) {
         event.first_timestamp.as_ref().map_or_else(|| "<nil>".into(), |at| rfc1123(Some(at))),
     );
     text.line(0, "Involved Object:");
-    let about = &event.involved_object;
+    let involved = &event.involved_object;
     let parts = [
-        ("API Version", &about.api_version),
-        ("Field Path", &about.field_path),
-        ("Kind", &about.kind),
-        ("Name", &about.name),
-        ("Namespace", &about.namespace),
-        ("Resource Version", &about.resource_version),
-        ("UID", &about.uid),
+        ("API Version", &involved.api_version),
+        ("Field Path", &involved.field_path),
+        ("Kind", &involved.kind),
+        ("Name", &involved.name),
+        ("Namespace", &involved.namespace),
+        ("Resource Version", &involved.resource_version),
+        ("UID", &involved.uid),
     ];
     for (name, value) in parts {
         text.optional(1, name, value.as_deref());

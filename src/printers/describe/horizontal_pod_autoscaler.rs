@@ -1,6 +1,6 @@
-//! HorizontalPodAutoscalers.
+//! `kubectl describe` for HorizontalPodAutoscalers.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::autoscaling::{
@@ -10,7 +10,7 @@ use podlab_model::metav1::WireQuantity;
 
 const UNKNOWN: &str = "<unknown>";
 
-pub(super) fn describe(text: &mut Text, scaler: &HorizontalPodAutoscaler) {
+pub(super) fn describe(text: &mut DescribeWriter, scaler: &HorizontalPodAutoscaler) {
     let (meta, spec) = (&scaler.metadata, &scaler.spec);
     let status = scaler.status.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
@@ -23,15 +23,15 @@ pub(super) fn describe(text: &mut Text, scaler: &HorizontalPodAutoscaler) {
     text.field(0, "Metrics", "( current / target )");
     let current = status.current_metrics.unwrap_or_default();
     for (index, metric) in spec.metrics.iter().flatten().enumerate() {
-        text.line(1, line(metric, current.get(index)));
+        text.line(1, format_metric(metric, current.get(index)));
     }
     let min = spec.min_replicas.map_or_else(|| "<unset>".into(), |min| min.to_string());
     text.field(0, "Min replicas", min);
     text.field(0, "Max replicas", spec.max_replicas);
     if let Some(behavior) = &spec.behavior {
         text.line(0, "Behavior:");
-        direction(text, "Scale Up", behavior.scale_up.as_ref());
-        direction(text, "Scale Down", behavior.scale_down.as_ref());
+        write_scaling_rules(text, "Scale Up", behavior.scale_up.as_ref());
+        write_scaling_rules(text, "Scale Down", behavior.scale_down.as_ref());
     }
     let (current, desired) = (status.current_replicas.unwrap_or(0), status.desired_replicas);
     text.line(0, format_args!("{} pods:\t{current} current / {desired} desired", target.kind));
@@ -47,62 +47,84 @@ pub(super) fn describe(text: &mut Text, scaler: &HorizontalPodAutoscaler) {
     }
 }
 
-fn line(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
+fn format_metric(spec: &MetricSpec, current_metric: Option<&MetricStatus>) -> String {
     if let Some(source) = &spec.resource {
-        let now = now.and_then(|now| now.resource.as_ref()).map(|now| &now.current);
-        return resource(&format!("resource {} on pods", source.name), &source.target, now);
+        let current_metric = current_metric
+            .and_then(|current_metric| current_metric.resource.as_ref())
+            .map(|current_metric| &current_metric.current);
+        return format_resource_metric(&format!("resource {} on pods", source.name), &source.target, current_metric);
     }
     if let Some(source) = &spec.container_resource {
-        let now = now.and_then(|now| now.container_resource.as_ref()).map(|now| &now.current);
-        let what = format!("resource {} of container \"{}\" on pods", source.name, source.container);
-        return resource(&what, &source.target, now);
+        let current_metric = current_metric
+            .and_then(|current_metric| current_metric.container_resource.as_ref())
+            .map(|current_metric| &current_metric.current);
+        let label = format!("resource {} of container \"{}\" on pods", source.name, source.container);
+        return format_resource_metric(&label, &source.target, current_metric);
     }
     if let Some(source) = &spec.pods {
-        let now = now.and_then(|now| now.pods.as_ref()).map(|now| &now.current);
-        return format!("{:?} on pods:\t{}", source.metric.name, averages(&source.target, now));
+        let current_metric = current_metric
+            .and_then(|current_metric| current_metric.pods.as_ref())
+            .map(|current_metric| &current_metric.current);
+        return format!("{:?} on pods:\t{}", source.metric.name, format_average(&source.target, current_metric));
     }
     if let Some(source) = &spec.object {
-        let now = now.and_then(|now| now.object.as_ref()).map(|now| &now.current);
-        let about = &source.described_object;
-        return format!("{:?} on {}/{} {}", source.metric.name, about.kind, about.name, either(&source.target, now));
+        let current_metric = current_metric
+            .and_then(|current_metric| current_metric.object.as_ref())
+            .map(|current_metric| &current_metric.current);
+        let object = &source.described_object;
+        return format!(
+            "{:?} on {}/{} {}",
+            source.metric.name,
+            object.kind,
+            object.name,
+            format_value_or_average(&source.target, current_metric)
+        );
     }
     if let Some(source) = &spec.external {
-        let now = now.and_then(|now| now.external.as_ref()).map(|now| &now.current);
-        return format!("{:?} {}", source.metric.name, either(&source.target, now));
+        let current_metric = current_metric
+            .and_then(|current_metric| current_metric.external.as_ref())
+            .map(|current_metric| &current_metric.current);
+        return format!("{:?} {}", source.metric.name, format_value_or_average(&source.target, current_metric));
     }
     format!("<unknown metric type {:?}>", spec.type_)
 }
 
-fn resource(what: &str, target: &MetricTarget, now: Option<&MetricValueStatus>) -> String {
+fn format_resource_metric(label: &str, target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
     if target.average_value.is_some() {
-        return format!("{what}:\t{}", averages(target, now));
+        return format!("{label}:\t{}", format_average(target, current_metric));
     }
-    let is = match now.map(|now| (now.average_utilization, &now.average_value)) {
+    let actual = match current_metric
+        .map(|current_metric| (current_metric.average_utilization, &current_metric.average_value))
+    {
         Some((Some(percent), Some(value))) => format!("{percent}% ({})", value.0),
         _ => UNKNOWN.into(),
     };
-    let wanted = target.average_utilization.map_or_else(|| "<auto>".into(), |wanted| format!("{wanted}%"));
-    format!("{what}  (as a percentage of request):\t{is} / {wanted}")
+    let desired = target.average_utilization.map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
+    format!("{label}  (as a percentage of request):\t{actual} / {desired}")
 }
 
-fn averages(target: &MetricTarget, now: Option<&MetricValueStatus>) -> String {
-    let is = now.and_then(|now| now.average_value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
-    format!("{is} / {}", amount(target.average_value.as_ref()))
+fn format_average(target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
+    let actual = current_metric
+        .and_then(|current_metric| current_metric.average_value.as_ref())
+        .map_or(UNKNOWN, |value| value.0.as_str());
+    format!("{actual} / {}", quantity_or_zero(target.average_value.as_ref()))
 }
 
-fn either(target: &MetricTarget, now: Option<&MetricValueStatus>) -> String {
+fn format_value_or_average(target: &MetricTarget, current_metric: Option<&MetricValueStatus>) -> String {
     if target.average_value.is_some() {
-        return format!("(target average value):\t{}", averages(target, now));
+        return format!("(target average value):\t{}", format_average(target, current_metric));
     }
-    let is = now.and_then(|now| now.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
-    format!("(target value):\t{is} / {}", amount(target.value.as_ref()))
+    let actual = current_metric
+        .and_then(|current_metric| current_metric.value.as_ref())
+        .map_or(UNKNOWN, |value| value.0.as_str());
+    format!("(target value):\t{actual} / {}", quantity_or_zero(target.value.as_ref()))
 }
 
-fn amount(amount: Option<&WireQuantity>) -> &str {
+fn quantity_or_zero(amount: Option<&WireQuantity>) -> &str {
     amount.map_or("0", |amount| amount.0.as_str())
 }
 
-fn direction(text: &mut Text, name: &str, rules: Option<&HPAScalingRules>) {
+fn write_scaling_rules(text: &mut DescribeWriter, name: &str, rules: Option<&HPAScalingRules>) {
     let Some(rules) = rules else { return };
     text.line(1, format_args!("{name}:"));
     if let Some(seconds) = rules.stabilization_window_seconds {

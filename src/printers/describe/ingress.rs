@@ -1,16 +1,16 @@
-//! Ingresses and their classes, and Endpoints.
+//! `kubectl describe` for Ingresses, IngressClasses and Endpoints.
 
 use std::sync::Arc;
 
-use super::related::{Related, SERVICE_NAME};
+use super::related::{Related, SERVICE_NAME_LABEL};
 use super::service::endpoints as service_endpoints;
-use super::text::{Text, or_none};
+use super::writer::{DescribeWriter, or_none};
 use podlab_model::Meta;
 use podlab_model::core::{Endpoints, Service};
 use podlab_model::discovery::EndpointSlice;
 use podlab_model::networking::{Ingress, IngressBackend, IngressClass};
 
-pub(super) fn describe(text: &mut Text, ingress: &Ingress, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, ingress: &Ingress, related: &Related<'_>) {
     let (meta, spec) = (&ingress.metadata, ingress.spec.clone().unwrap_or_default());
     text.field(0, "Name", meta.name());
     text.labels("Labels", meta.labels.as_ref());
@@ -55,31 +55,34 @@ pub(super) fn describe(text: &mut Text, ingress: &Ingress, related: &Related<'_>
 }
 
 fn backend_line(backend: &IngressBackend, namespace: &str, related: &Related<'_>) -> String {
-    let Some(wanted) = &backend.service else {
+    let Some(service_ref) = &backend.service else {
         let Some(resource) = &backend.resource else { return String::new() };
         let group = resource.api_group.as_deref().unwrap_or_default();
         return format!("APIGroup: {group}, Kind: {}, Name: {}", resource.kind, resource.name);
     };
-    let port = wanted.port.clone().unwrap_or_default();
+    let port = service_ref.port.clone().unwrap_or_default();
     let (number, name) = (port.number.unwrap_or(0), port.name.unwrap_or_default());
-    let said = if number == 0 { format!("{}:{name}", wanted.name) } else { format!("{}:{number}", wanted.name) };
-    let is_it =
-        |service: &&Arc<Service>| service.metadata.namespace() == namespace && service.metadata.name() == wanted.name;
-    let Some(service) = related.of::<Service>().find(is_it) else {
-        return format!("{said} (<error: services \"{}\" not found>)", wanted.name);
+    let label =
+        if number == 0 { format!("{}:{name}", service_ref.name) } else { format!("{}:{number}", service_ref.name) };
+    let is_backend = |service: &&Arc<Service>| {
+        service.metadata.namespace() == namespace && service.metadata.name() == service_ref.name
+    };
+    let Some(service) = related.of_kind::<Service>().find(is_backend) else {
+        return format!("{label} (<error: services \"{}\" not found>)", service_ref.name);
     };
     let ports = service.spec.iter().flat_map(|spec| spec.ports.iter().flatten());
-    let mut known = ports
+    let mut matching = ports
         .filter(|port| if number != 0 { port.port == number } else { port.name.as_deref() == Some(name.as_str()) });
-    let port = known.next_back().and_then(|port| port.name.clone()).unwrap_or_default();
-    let own = |slice: &&Arc<EndpointSlice>| {
-        slice.metadata.namespace() == namespace && slice.metadata.label(SERVICE_NAME) == Some(wanted.name.as_str())
+    let port = matching.next_back().and_then(|port| port.name.clone()).unwrap_or_default();
+    let belongs_to_service = |slice: &&Arc<EndpointSlice>| {
+        slice.metadata.namespace() == namespace
+            && slice.metadata.label(SERVICE_NAME_LABEL) == Some(service_ref.name.as_str())
     };
-    let slices: Vec<_> = related.of::<EndpointSlice>().filter(own).collect();
-    format!("{said} ({})", service_endpoints(&slices, &port))
+    let slices: Vec<_> = related.of_kind::<EndpointSlice>().filter(belongs_to_service).collect();
+    format!("{label} ({})", service_endpoints(&slices, &port))
 }
 
-pub(super) fn class(text: &mut Text, class: &IngressClass) {
+pub(super) fn describe_class(text: &mut DescribeWriter, class: &IngressClass) {
     let spec = class.spec.clone().unwrap_or_default();
     text.field(0, "Name", class.metadata.name());
     text.labels("Labels", class.metadata.labels.as_ref());
@@ -92,8 +95,8 @@ pub(super) fn class(text: &mut Text, class: &IngressClass) {
     text.field(1, "Name", parameters.name);
 }
 
-pub(super) fn endpoints(text: &mut Text, endpoints: &Endpoints) {
-    text.head(&endpoints.metadata);
+pub(super) fn describe_endpoints(text: &mut DescribeWriter, endpoints: &Endpoints) {
+    text.header(&endpoints.metadata);
     text.line(0, "Subsets:");
     for subset in endpoints.subsets.iter().flatten() {
         for (title, list) in [("Addresses", &subset.addresses), ("NotReadyAddresses", &subset.not_ready_addresses)] {

@@ -1,7 +1,7 @@
-//! The texts of `kubectl describe`, one file per kind.
+//! The output of `kubectl describe`, one file per kind.
 //!
-//! Source: `k8s.io/kubectl/pkg/describe/describe.go` of v0.36. What an object does not hold itself (its events, its
-//! Pods) is named by [`needs`] and handed in as [`Related`].
+//! Source: `k8s.io/kubectl/pkg/describe/describe.go` of v0.36. [`related_queries`] lists the other objects that a description
+//! needs, such as events and Pods; the caller passes them in as [`Related`].
 
 use podlab_model::{Kind, Object};
 
@@ -31,21 +31,21 @@ mod secret;
 mod service;
 mod service_account;
 mod storage_class;
-mod text;
 mod unstructured;
 mod volume;
 mod workloads;
+mod writer;
 
 pub use event::{event_age, event_line};
 pub use pod_template::raw as pod_template;
-pub use related::{Need, Related, needs};
+pub use related::{Related, RelatedQuery, related_queries};
 
-use text::Text;
+use writer::DescribeWriter;
 
 /// The text of `kubectl describe` for `object`.
 #[must_use]
 pub fn describe(object: &Object, related: &Related<'_>) -> String {
-    let mut text = Text::new(related.now);
+    let mut text = DescribeWriter::new(related.now);
     match object {
         Object::Namespace(object) => namespace::describe(&mut text, object, related),
         Object::Node(object) => node::describe(&mut text, object, related),
@@ -71,18 +71,18 @@ pub fn describe(object: &Object, related: &Related<'_>) -> String {
         Object::ClusterRoleBinding(object) => {
             rbac::describe_binding(&mut text, &object.metadata, &object.role_ref, object.subjects.as_deref());
         }
-        Object::ReplicationController(object) => workloads::replication_controller(&mut text, object, related),
-        Object::StatefulSet(object) => workloads::stateful_set(&mut text, object, related),
-        Object::DaemonSet(object) => workloads::daemon_set(&mut text, object, related),
-        Object::Job(object) => batch::job(&mut text, object),
-        Object::CronJob(object) => batch::cron_job(&mut text, object),
+        Object::ReplicationController(object) => workloads::describe_replication_controller(&mut text, object, related),
+        Object::StatefulSet(object) => workloads::describe_stateful_set(&mut text, object, related),
+        Object::DaemonSet(object) => workloads::describe_daemon_set(&mut text, object, related),
+        Object::Job(object) => batch::describe_job(&mut text, object),
+        Object::CronJob(object) => batch::describe_cron_job(&mut text, object),
         Object::HorizontalPodAutoscaler(object) => horizontal_pod_autoscaler::describe(&mut text, object),
-        Object::PodDisruptionBudget(object) => policies::budget(&mut text, object),
-        Object::LimitRange(object) => policies::limit_range(&mut text, object),
-        Object::NetworkPolicy(object) => policies::network_policy(&mut text, object),
+        Object::PodDisruptionBudget(object) => policies::describe_disruption_budget(&mut text, object),
+        Object::LimitRange(object) => policies::describe_limit_range(&mut text, object),
+        Object::NetworkPolicy(object) => policies::describe_network_policy(&mut text, object),
         Object::Ingress(object) => ingress::describe(&mut text, object, related),
-        Object::IngressClass(object) => ingress::class(&mut text, object),
-        Object::Endpoints(object) => ingress::endpoints(&mut text, object),
+        Object::IngressClass(object) => ingress::describe_class(&mut text, object),
+        Object::Endpoints(object) => ingress::describe_endpoints(&mut text, object),
         other => unstructured::describe(&mut text, other),
     }
     if has_events(object.kind()) {

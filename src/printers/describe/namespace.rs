@@ -1,14 +1,14 @@
-//! Namespaces.
+//! `kubectl describe` for Namespaces.
 
-use super::policies::{limit_rows, limits};
+use super::policies::{write_limit_rows, write_limits};
 use super::related::Related;
-use super::resource_quota::rows;
-use super::text::Text;
+use super::resource_quota::write_usage;
+use super::writer::DescribeWriter;
 use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::core::{LimitRange, Namespace, ResourceQuota};
 
-pub(super) fn describe(text: &mut Text, namespace: &Namespace, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, namespace: &Namespace, related: &Related<'_>) {
     let status = namespace.status.clone().unwrap_or_default();
     text.field(0, "Name", namespace.metadata.name());
     text.labels("Labels", namespace.metadata.labels.as_ref());
@@ -25,24 +25,24 @@ pub(super) fn describe(text: &mut Text, namespace: &Namespace, related: &Related
         }
     }
     text.line(0, "");
-    let inside = |quota: &&std::sync::Arc<ResourceQuota>| quota.metadata.namespace() == namespace.metadata.name();
-    let mut quotas: Vec<_> = related.of::<ResourceQuota>().filter(inside).collect();
+    let in_namespace = |quota: &&std::sync::Arc<ResourceQuota>| quota.metadata.namespace() == namespace.metadata.name();
+    let mut quotas: Vec<_> = related.of_kind::<ResourceQuota>().filter(in_namespace).collect();
     quotas.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     text.line(0, if quotas.is_empty() { "No resource quota." } else { "Resource Quotas" });
     for quota in quotas {
         text.field(1, "Name", quota.metadata.name());
-        rows(text, quota, 1, "---");
+        write_usage(text, quota, 1, "---");
     }
     text.line(0, "");
-    let inside = |range: &&std::sync::Arc<LimitRange>| range.metadata.namespace() == namespace.metadata.name();
-    let mut ranges: Vec<_> = related.of::<LimitRange>().filter(inside).collect();
+    let in_namespace = |range: &&std::sync::Arc<LimitRange>| range.metadata.namespace() == namespace.metadata.name();
+    let mut ranges: Vec<_> = related.of_kind::<LimitRange>().filter(in_namespace).collect();
     ranges.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
     match ranges.split_first() {
         None => text.line(0, "No LimitRange resource."),
         Some((first, others)) => {
             text.line(0, "Resource Limits");
-            limits(text, first, " ");
-            others.iter().for_each(|range| limit_rows(text, range, " "));
+            write_limits(text, first, " ");
+            others.iter().for_each(|range| write_limit_rows(text, range, " "));
         }
     }
 }

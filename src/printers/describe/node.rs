@@ -1,8 +1,8 @@
-//! Nodes.
+//! `kubectl describe` for Nodes.
 
 use super::node_resources;
-use super::related::{NODE_LEASES, Related};
-use super::text::{Text, or_none};
+use super::related::{NODE_LEASE_NAMESPACE, Related};
+use super::writer::{DescribeWriter, or_none};
 use crate::date::{rfc1123, rfc1123_micro};
 use crate::table::node_roles;
 use podlab_model::coordination::Lease;
@@ -10,7 +10,7 @@ use podlab_model::core::{Node, NodeStatus};
 use podlab_model::node::NodeExt;
 use podlab_model::{Meta, Pod, metav1};
 
-pub(super) fn describe(text: &mut Text, node: &Node, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, node: &Node, related: &Related<'_>) {
     let meta = &node.metadata;
     text.field(0, "Name", meta.name());
     text.field(0, "Roles", or_none(&node_roles(meta).join(",")));
@@ -20,9 +20,9 @@ pub(super) fn describe(text: &mut Text, node: &Node, related: &Related<'_>) {
     text.taints(node.taints());
     text.field(0, "Unschedulable", node.is_unschedulable());
     let own_lease = |lease: &&std::sync::Arc<Lease>| {
-        lease.metadata.namespace() == NODE_LEASES && lease.metadata.name() == meta.name()
+        lease.metadata.namespace() == NODE_LEASE_NAMESPACE && lease.metadata.name() == meta.name()
     };
-    match related.of::<Lease>().find(own_lease) {
+    match related.of_kind::<Lease>().find(own_lease) {
         Some(lease) => describe_lease(text, lease),
         None => {
             let missing = format!("leases.coordination.k8s.io \"{}\" not found", meta.name());
@@ -30,7 +30,7 @@ pub(super) fn describe(text: &mut Text, node: &Node, related: &Related<'_>) {
         }
     }
     let status = node.status.clone().unwrap_or_default();
-    conditions(text, &status);
+    write_conditions(text, &status);
     text.line(0, "Addresses:");
     for address in status.addresses.iter().flatten() {
         text.field(1, &address.type_, &address.address);
@@ -43,18 +43,17 @@ pub(super) fn describe(text: &mut Text, node: &Node, related: &Related<'_>) {
             }
         }
     }
-    system_info(text, &status);
+    write_system_info(text, &status);
     let spec = node.spec.clone().unwrap_or_default();
     text.optional(0, "PodCIDR", spec.pod_cidr.as_deref());
     text.optional(0, "PodCIDRs", spec.pod_cidrs.map(|all| all.join(",")).as_deref());
     text.optional(0, "ProviderID", spec.provider_id.as_deref());
-    let here = |pod: &&std::sync::Arc<Pod>| pod.node_name() == meta.name() && !pod.is_terminal();
-    let pods: Vec<_> = related.of::<Pod>().filter(here).collect();
+    let is_active_on_node = |pod: &&std::sync::Arc<Pod>| pod.node_name() == meta.name() && !pod.is_terminal();
+    let pods: Vec<_> = related.of_kind::<Pod>().filter(is_active_on_node).collect();
     node_resources::describe(text, &status, &pods);
 }
 
-/// When the kubelet last said that it lives.
-fn describe_lease(text: &mut Text, lease: &Lease) {
+fn describe_lease(text: &mut DescribeWriter, lease: &Lease) {
     let spec = lease.spec.clone().unwrap_or_default();
     let time = |at: Option<&metav1::MicroTime>| at.map_or_else(|| "<unset>".into(), rfc1123_micro);
     text.line(0, "Lease:");
@@ -63,7 +62,7 @@ fn describe_lease(text: &mut Text, lease: &Lease) {
     text.field(1, "RenewTime", time(spec.renew_time.as_ref()));
 }
 
-fn conditions(text: &mut Text, status: &NodeStatus) {
+fn write_conditions(text: &mut DescribeWriter, status: &NodeStatus) {
     let Some(conditions) = status.conditions.as_ref().filter(|conditions| !conditions.is_empty()) else { return };
     text.line(0, "Conditions:");
     text.line(1, "Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage");
@@ -73,12 +72,12 @@ fn conditions(text: &mut Text, status: &NodeStatus) {
         let transition = rfc1123(condition.last_transition_time.as_ref());
         let reason = condition.reason.as_deref().unwrap_or_default();
         let message = condition.message.as_deref().unwrap_or_default();
-        let (type_, holds) = (&condition.type_, &condition.status);
-        text.line(1, format_args!("{type_} \t{holds} \t{heartbeat} \t{transition} \t{reason} \t{message}"));
+        let (type_, condition_status) = (&condition.type_, &condition.status);
+        text.line(1, format_args!("{type_} \t{condition_status} \t{heartbeat} \t{transition} \t{reason} \t{message}"));
     }
 }
 
-fn system_info(text: &mut Text, status: &NodeStatus) {
+fn write_system_info(text: &mut DescribeWriter, status: &NodeStatus) {
     let info = status.node_info.clone().unwrap_or_default();
     text.line(0, "System Info:");
     for (name, value) in [

@@ -1,32 +1,37 @@
-//! What the Pods of a node ask of it, and how much of the whole that is.
+//! The `Non-terminated Pods` and `Allocated resources` sections of `kubectl describe node`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use crate::date::since;
 use podlab_model::core::{Container, NodeStatus, PodSpec, ResourceRequirements};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Meta, Pod, Quantity};
 
-type Amounts = BTreeMap<String, Quantity>;
-/// Requests or limits of a container.
-type Side = fn(&ResourceRequirements) -> Option<&BTreeMap<String, WireQuantity>>;
+type ResourceList = BTreeMap<String, Quantity>;
+/// Selects the requests or the limits.
+type ResourceGetter = fn(&ResourceRequirements) -> Option<&BTreeMap<String, WireQuantity>>;
 
-const REQUESTS: Side = |resources| resources.requests.as_ref();
-const LIMITS: Side = |resources| resources.limits.as_ref();
+const REQUESTS: ResourceGetter = |resources| resources.requests.as_ref();
+const LIMITS: ResourceGetter = |resources| resources.limits.as_ref();
 
-pub(super) fn describe(text: &mut Text, status: &NodeStatus, pods: &[&Arc<Pod>]) {
-    let whole = status.allocatable.as_ref().filter(|all| !all.is_empty()).or(status.capacity.as_ref());
-    let whole = read(whole);
+pub(super) fn describe(text: &mut DescribeWriter, status: &NodeStatus, pods: &[&Arc<Pod>]) {
+    let allocatable = status.allocatable.as_ref().filter(|all| !all.is_empty()).or(status.capacity.as_ref());
+    let allocatable = parse_resources(allocatable);
     text.field(0, "Non-terminated Pods", format_args!("({} in total)", pods.len()));
     text.line(1, "Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge");
     text.line(1, "---------\t----\t\t------------\t----------\t---------------\t-------------\t---");
-    let (mut requested, mut limited) = (Amounts::new(), Amounts::new());
+    let (mut requested, mut limited) = (ResourceList::new(), ResourceList::new());
     for pod in pods {
-        let (requests, limits) = (of_pod(&pod.spec, REQUESTS), of_pod(&pod.spec, LIMITS));
-        let cells = ["cpu", "memory"]
-            .map(|resource| format!("{}\t{}", share(&requests, &whole, resource), share(&limits, &whole, resource)));
+        let (requests, limits) = (pod_resources(&pod.spec, REQUESTS), pod_resources(&pod.spec, LIMITS));
+        let cells = ["cpu", "memory"].map(|resource| {
+            format!(
+                "{}\t{}",
+                format_with_percent(&requests, &allocatable, resource),
+                format_with_percent(&limits, &allocatable, resource)
+            )
+        });
         let age = since(pod.metadata.creation_timestamp.as_ref(), text.now);
         let (namespace, name) = (pod.metadata.namespace(), pod.metadata.name());
         text.line(1, format_args!("{namespace}\t{name}\t\t{}\t{age}", cells.join("\t")));
@@ -37,36 +42,39 @@ pub(super) fn describe(text: &mut Text, status: &NodeStatus, pods: &[&Arc<Pod>])
     text.line(1, "(Total limits may be over 100 percent, i.e., overcommitted.)");
     text.line(1, "Resource\tRequests\tLimits");
     text.line(1, "--------\t--------\t------");
-    let huge = whole.keys().map(String::as_str).filter(|resource| resource.starts_with("hugepages-"));
+    let huge = allocatable.keys().map(String::as_str).filter(|resource| resource.starts_with("hugepages-"));
     for resource in ["cpu", "memory", "ephemeral-storage"].into_iter().chain(huge) {
-        let (requests, limits) = (share(&requested, &whole, resource), share(&limited, &whole, resource));
+        let (requests, limits) = (
+            format_with_percent(&requested, &allocatable, resource),
+            format_with_percent(&limited, &allocatable, resource),
+        );
         text.line(1, format_args!("{resource}\t{requests}\t{limits}"));
     }
-    for resource in whole.keys().filter(|resource| resource.contains('/')) {
-        let amount = |amounts: &Amounts| amounts.get(resource).copied().unwrap_or_default();
+    for resource in allocatable.keys().filter(|resource| resource.contains('/')) {
+        let amount = |amounts: &ResourceList| amounts.get(resource).copied().unwrap_or_default();
         text.line(1, format_args!("{resource}\t{}\t{}", amount(&requested), amount(&limited)));
     }
 }
 
-/// `250m (12%)`: an amount and its share of the whole, rounded down.
-fn share(amounts: &Amounts, whole: &Amounts, resource: &str) -> String {
+/// `250m (12%)`. The percentage is rounded down.
+fn format_with_percent(amounts: &ResourceList, allocatable: &ResourceList, resource: &str) -> String {
     let amount = amounts.get(resource).copied().unwrap_or_default();
-    let whole = whole.get(resource).copied().unwrap_or_default();
-    let parts = |quantity: Quantity| if resource == "cpu" { quantity.milli_value() } else { quantity.value() };
-    let percent = i128::from(parts(amount)) * 100 / i128::from(parts(whole)).max(1);
+    let allocatable = allocatable.get(resource).copied().unwrap_or_default();
+    let units = |quantity: Quantity| if resource == "cpu" { quantity.milli_value() } else { quantity.value() };
+    let percent = i128::from(units(amount)) * 100 / i128::from(units(allocatable)).max(1);
     format!("{amount} ({percent}%)")
 }
 
-/// What a Pod asks for: the sum of its containers and sidecars, or its largest init container, whichever is more;
-/// amounts given for the whole Pod take their place (`PodRequests` and `PodLimits` of component-helpers).
-fn of_pod(spec: &PodSpec, side: Side) -> Amounts {
-    let mut total = Amounts::new();
+/// The sum over containers and sidecars, or the largest init container if that is more. Pod-level resources override the result
+/// (`PodRequests` and `PodLimits` of component-helpers).
+fn pod_resources(spec: &PodSpec, getter: ResourceGetter) -> ResourceList {
+    let mut total = ResourceList::new();
     for container in &spec.containers {
-        add(&mut total, &of_container(container, side));
+        add(&mut total, &container_resources(container, getter));
     }
-    let (mut sidecars, mut largest) = (Amounts::new(), Amounts::new());
+    let (mut sidecars, mut largest) = (ResourceList::new(), ResourceList::new());
     for container in spec.init_containers.iter().flatten() {
-        let mut amounts = of_container(container, side);
+        let mut amounts = container_resources(container, getter);
         if container.restart_policy.as_deref() == Some("Always") {
             add(&mut total, &amounts);
             add(&mut sidecars, &amounts);
@@ -74,34 +82,34 @@ fn of_pod(spec: &PodSpec, side: Side) -> Amounts {
         } else {
             add(&mut amounts, &sidecars);
         }
-        raise(&mut largest, amounts);
+        merge_max(&mut largest, amounts);
     }
-    raise(&mut total, largest);
-    total.extend(read(spec.resources.as_ref().and_then(side)));
+    merge_max(&mut total, largest);
+    total.extend(parse_resources(spec.resources.as_ref().and_then(getter)));
     if !total.is_empty() {
-        add(&mut total, &read(spec.overhead.as_ref()));
+        add(&mut total, &parse_resources(spec.overhead.as_ref()));
     }
     total
 }
 
-fn of_container(container: &Container, side: Side) -> Amounts {
-    read(container.resources.as_ref().and_then(side))
+fn container_resources(container: &Container, getter: ResourceGetter) -> ResourceList {
+    parse_resources(container.resources.as_ref().and_then(getter))
 }
 
-fn read(amounts: Option<&BTreeMap<String, WireQuantity>>) -> Amounts {
-    let known = |(name, amount): (&String, &WireQuantity)| Some((name.clone(), Quantity::try_from(amount).ok()?));
-    amounts.into_iter().flatten().filter_map(known).collect()
+fn parse_resources(amounts: Option<&BTreeMap<String, WireQuantity>>) -> ResourceList {
+    let parse = |(name, amount): (&String, &WireQuantity)| Some((name.clone(), Quantity::try_from(amount).ok()?));
+    amounts.into_iter().flatten().filter_map(parse).collect()
 }
 
-fn add(total: &mut Amounts, more: &Amounts) {
+fn add(total: &mut ResourceList, more: &ResourceList) {
     for (resource, amount) in more {
         *total.entry(resource.clone()).or_default() += *amount;
     }
 }
 
-fn raise(total: &mut Amounts, other: Amounts) {
+fn merge_max(total: &mut ResourceList, other: ResourceList) {
     for (resource, amount) in other {
-        let held = total.entry(resource).or_insert(amount);
-        *held = (*held).max(amount);
+        let current = total.entry(resource).or_insert(amount);
+        *current = (*current).max(amount);
     }
 }

@@ -1,12 +1,12 @@
-//! PersistentVolumes.
+//! `kubectl describe` for PersistentVolumes.
 
-use super::text::Text;
 use super::volume;
+use super::writer::DescribeWriter;
 use crate::table::access_modes;
 use podlab_model::Meta;
 use podlab_model::core::{PersistentVolume, PersistentVolumeSpec};
 
-pub(super) fn describe(text: &mut Text, pv: &PersistentVolume) {
+pub(super) fn describe(text: &mut DescribeWriter, pv: &PersistentVolume) {
     let spec = pv.spec.clone().unwrap_or_default();
     let status = pv.status.clone().unwrap_or_default();
     text.field(0, "Name", pv.metadata.name());
@@ -23,13 +23,13 @@ pub(super) fn describe(text: &mut Text, pv: &PersistentVolume) {
     text.optional(0, "VolumeMode", spec.volume_mode.as_deref());
     let size = spec.capacity.as_ref().and_then(|capacity| capacity.get("storage"));
     text.field(0, "Capacity", size.map_or("0", |size| size.0.as_str()));
-    node_affinity(text, &spec);
+    write_node_affinity(text, &spec);
     text.field(0, "Message", part(&status.message));
     text.line(0, "Source:");
-    source(text, &spec);
+    write_source(text, &spec);
 }
 
-fn node_affinity(text: &mut Text, spec: &PersistentVolumeSpec) {
+fn write_node_affinity(text: &mut DescribeWriter, spec: &PersistentVolumeSpec) {
     let required = spec.node_affinity.as_ref().and_then(|affinity| affinity.required.as_ref());
     let Some(required) = required else { return text.field(0, "Node Affinity", "<none>") };
     text.field(0, "Node Affinity", "");
@@ -52,11 +52,11 @@ fn node_affinity(text: &mut Text, spec: &PersistentVolumeSpec) {
     }
 }
 
-fn source(text: &mut Text, spec: &PersistentVolumeSpec) {
+fn write_source(text: &mut DescribeWriter, spec: &PersistentVolumeSpec) {
     if let Some(path) = &spec.host_path {
-        volume::host_path(text, path);
+        volume::write_host_path(text, path);
     } else if let Some(share) = &spec.nfs {
-        volume::nfs(text, share);
+        volume::write_nfs(text, share);
     } else if let Some(local) = &spec.local {
         text.field(2, "Type", "LocalVolume (a persistent volume backed by local storage on a node)");
         text.field(2, "Path", &local.path);
@@ -66,7 +66,7 @@ fn source(text: &mut Text, spec: &PersistentVolumeSpec) {
         text.field(2, "FSType", csi.fs_type.as_deref().unwrap_or_default());
         text.field(2, "VolumeHandle", &csi.volume_handle);
         text.field(2, "ReadOnly", csi.read_only.unwrap_or(false));
-        volume::csi_attributes(text, csi.volume_attributes.as_ref());
+        volume::write_csi_attributes(text, csi.volume_attributes.as_ref());
     } else {
         text.line(1, "<unknown>");
     }

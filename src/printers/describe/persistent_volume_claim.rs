@@ -1,13 +1,13 @@
-//! PersistentVolumeClaims, and the templates of ephemeral ones.
+//! `kubectl describe` for PersistentVolumeClaims and the claim templates of ephemeral volumes.
 
 use super::related::Related;
-use super::text::Text;
+use super::writer::DescribeWriter;
 use crate::date::rfc1123;
 use crate::table::access_modes;
 use podlab_model::Meta;
 use podlab_model::core::{PersistentVolumeClaim, PersistentVolumeClaimStatus, PersistentVolumeClaimTemplate};
 
-pub(super) fn describe(text: &mut Text, claim: &PersistentVolumeClaim, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, claim: &PersistentVolumeClaim, related: &Related<'_>) {
     let spec = claim.spec.clone().unwrap_or_default();
     let status = claim.status.clone().unwrap_or_default();
     text.field(0, "Name", claim.metadata.name());
@@ -33,11 +33,11 @@ pub(super) fn describe(text: &mut Text, claim: &PersistentVolumeClaim, related: 
         text.field(1, "Kind", &source.kind);
         text.field(1, "Name", &source.name);
     }
-    text.multiline("Used By", related.users_of(claim).into_iter().map(|pod| pod.metadata.name().to_owned()));
-    conditions(text, &status);
+    text.multiline("Used By", related.pods_using(claim).into_iter().map(|pod| pod.metadata.name().to_owned()));
+    write_conditions(text, &status);
 }
 
-fn conditions(text: &mut Text, status: &PersistentVolumeClaimStatus) {
+fn write_conditions(text: &mut DescribeWriter, status: &PersistentVolumeClaimStatus) {
     let conditions = status.conditions.as_deref().unwrap_or_default();
     if conditions.is_empty() {
         return;
@@ -50,13 +50,12 @@ fn conditions(text: &mut Text, status: &PersistentVolumeClaimStatus) {
         let changed = rfc1123(condition.last_transition_time.as_ref());
         let reason = condition.reason.as_deref().unwrap_or_default();
         let message = condition.message.as_deref().unwrap_or_default();
-        let (type_, holds) = (&condition.type_, &condition.status);
-        text.line(1, format_args!("{type_} \t{holds} \t{probed} \t{changed} \t{reason} \t{message}"));
+        let (type_, condition_status) = (&condition.type_, &condition.status);
+        text.line(1, format_args!("{type_} \t{condition_status} \t{probed} \t{changed} \t{reason} \t{message}"));
     }
 }
 
-/// The claim that an ephemeral volume will make.
-pub(super) fn ephemeral(text: &mut Text, template: &PersistentVolumeClaimTemplate) {
+pub(super) fn write_claim_template(text: &mut DescribeWriter, template: &PersistentVolumeClaimTemplate) {
     let spec = &template.spec;
     text.field(2, "StorageClass", spec.storage_class_name.as_deref().unwrap_or_default());
     text.field(2, "Volume", spec.volume_name.as_deref().unwrap_or_default());

@@ -1,19 +1,19 @@
-//! Pods.
+//! `kubectl describe` for Pods.
 
-use super::text::{Text, or_none};
+use super::writer::{DescribeWriter, or_none};
 use super::{container, volume};
 use crate::date::rfc1123;
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::selector::format_typed;
 use podlab_model::{Meta, Pod, metav1};
 
-pub(super) fn describe(text: &mut Text, pod: &Pod) {
-    head(text, pod);
-    state(text, pod);
-    let spec = pod.whole_spec();
+pub(super) fn describe(text: &mut DescribeWriter, pod: &Pod) {
+    write_header(text, pod);
+    write_status(text, pod);
+    let spec = pod.full_spec();
     if let Some(resources) = &spec.resources {
         text.line(0, "Resources:");
-        container::resources(text, resources, 1);
+        container::write_resources(text, resources, 1);
     }
     let status = &pod.status;
     if let Some(containers) = spec.init_containers.as_deref().filter(|containers| !containers.is_empty()) {
@@ -21,19 +21,19 @@ pub(super) fn describe(text: &mut Text, pod: &Pod) {
     }
     container::describe(text, "Containers", &spec.containers, status.container_statuses.as_deref(), Some(pod));
     if let Some(containers) = spec.ephemeral_containers.as_deref().filter(|containers| !containers.is_empty()) {
-        let containers: Vec<Container> = containers.iter().map(plain_container).collect();
+        let containers: Vec<Container> = containers.iter().map(to_container).collect();
         let statuses = status.ephemeral_container_statuses.as_deref();
         container::describe(text, "Ephemeral Containers", &containers, statuses, Some(pod));
     }
-    conditions(text, pod);
+    write_conditions(text, pod);
     volume::describe(text, spec.volumes.as_deref(), "");
     text.field(0, "QoS Class", status.qos_class.as_deref().unwrap_or_default());
     text.labels("Node-Selectors", spec.node_selector.as_ref());
     text.tolerations("Tolerations", spec.tolerations.as_deref());
-    spread(text, &spec, "");
+    write_topology_spread(text, &spec, "");
 }
 
-fn head(text: &mut Text, pod: &Pod) {
+fn write_header(text: &mut DescribeWriter, pod: &Pod) {
     let spec = &pod.spec;
     text.field(0, "Name", pod.metadata.name());
     text.field(0, "Namespace", pod.metadata.namespace());
@@ -54,7 +54,7 @@ fn head(text: &mut Text, pod: &Pod) {
     text.annotations("Annotations", pod.metadata.annotations.as_ref());
 }
 
-fn state(text: &mut Text, pod: &Pod) {
+fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     if pod.is_terminal() {
         text.field(0, "Status", pod.phase());
     } else {
@@ -79,18 +79,17 @@ fn state(text: &mut Text, pod: &Pod) {
             ips.iter().for_each(|ip| text.field(1, "IP", &ip.ip));
         }
     }
-    controlled_by(text, &pod.metadata);
+    write_controlled_by(text, &pod.metadata);
     text.optional(0, "NominatedNodeName", pod.status.nominated_node_name.as_deref());
 }
 
-/// Who manages the object, if anyone does.
-pub(super) fn controlled_by(text: &mut Text, meta: &metav1::ObjectMeta) {
+pub(super) fn write_controlled_by(text: &mut DescribeWriter, meta: &metav1::ObjectMeta) {
     if let Some(owner) = meta.controller() {
         text.field(0, "Controlled By", format_args!("{}/{}", owner.kind, owner.name));
     }
 }
 
-fn conditions(text: &mut Text, pod: &Pod) {
+fn write_conditions(text: &mut DescribeWriter, pod: &Pod) {
     let gates = pod.spec.readiness_gates.as_deref().unwrap_or_default();
     if !gates.is_empty() {
         text.line(0, "Readiness Gates:");
@@ -110,24 +109,23 @@ fn conditions(text: &mut Text, pod: &Pod) {
     }
 }
 
-/// How the Pods of a group are to be spread.
-pub(super) fn spread(text: &mut Text, spec: &PodSpec, space: &str) {
+pub(super) fn write_topology_spread(text: &mut DescribeWriter, spec: &PodSpec, indent: &str) {
     let mut constraints: Vec<_> = spec.topology_spread_constraints.iter().flatten().collect();
     if constraints.is_empty() {
         return;
     }
     constraints.sort_by_key(|constraint| &constraint.topology_key);
     let line = |constraint: &podlab_model::core::TopologySpreadConstraint| {
-        let (key, otherwise, skew) = (&constraint.topology_key, &constraint.when_unsatisfiable, constraint.max_skew);
+        let (key, action, skew) = (&constraint.topology_key, &constraint.when_unsatisfiable, constraint.max_skew);
         let selector = constraint.label_selector.as_ref();
         let selector = selector.map_or_else(String::new, |it| format!(" for selector {}", format_typed(Some(it))));
-        format!("{key}:{otherwise} when max skew {skew} is exceeded{selector}")
+        format!("{key}:{action} when max skew {skew} is exceeded{selector}")
     };
-    text.multiline(&format!("{space}Topology Spread Constraints"), constraints.into_iter().map(line));
+    text.multiline(&format!("{indent}Topology Spread Constraints"), constraints.into_iter().map(line));
 }
 
 /// An ephemeral container has the fields of an ordinary one and is described like one.
-fn plain_container(ephemeral: &podlab_model::core::EphemeralContainer) -> Container {
+fn to_container(ephemeral: &podlab_model::core::EphemeralContainer) -> Container {
     let ephemeral = ephemeral.clone();
     Container {
         name: ephemeral.name,

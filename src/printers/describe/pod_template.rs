@@ -1,11 +1,11 @@
-//! The Pod template of a workload.
+//! The `Pod Template` section of `kubectl describe`.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use super::{container, pod, volume};
 use podlab_engine::SimTime;
 use podlab_model::core::PodTemplateSpec;
 
-pub(super) fn describe(text: &mut Text, template: &PodTemplateSpec) {
+pub(super) fn describe(text: &mut DescribeWriter, template: &PodTemplateSpec) {
     let meta = template.metadata.clone().unwrap_or_default();
     let spec = template.spec.clone().unwrap_or_default();
     text.line(0, "Pod Template:");
@@ -19,7 +19,7 @@ pub(super) fn describe(text: &mut Text, template: &PodTemplateSpec) {
     }
     container::describe(text, "Containers", &spec.containers, None, None);
     volume::describe(text, spec.volumes.as_deref(), "  ");
-    pod::spread(text, &spec, "  ");
+    pod::write_topology_spread(text, &spec, "  ");
     text.optional(1, "Priority Class Name", spec.priority_class_name.as_deref());
     text.labels("  Node-Selectors", spec.node_selector.as_ref());
     text.tolerations("  Tolerations", spec.tolerations.as_deref());
@@ -28,7 +28,7 @@ pub(super) fn describe(text: &mut Text, template: &PodTemplateSpec) {
 /// A template as `rollout history --revision` prints it: with its tabs, not aligned.
 #[must_use]
 pub fn raw(template: &PodTemplateSpec) -> String {
-    let mut text = Text::new(SimTime::ZERO);
+    let mut text = DescribeWriter::new(SimTime::ZERO);
     describe(&mut text, template);
     text.into_raw()
 }

@@ -1,9 +1,9 @@
-//! What limits others: disruption budgets, limit ranges, network policies.
+//! `kubectl describe` for PodDisruptionBudgets, LimitRanges and NetworkPolicies.
 
 use std::collections::BTreeSet;
 
 use super::container::int_or_string;
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::core::{LimitRange, LimitRangeItem};
 use podlab_model::metav1::LabelSelector;
@@ -11,7 +11,7 @@ use podlab_model::networking::{NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPo
 use podlab_model::policy::PodDisruptionBudget;
 use podlab_model::selector::format_typed;
 
-pub(super) fn budget(text: &mut Text, budget: &PodDisruptionBudget) {
+pub(super) fn describe_disruption_budget(text: &mut DescribeWriter, budget: &PodDisruptionBudget) {
     let spec = budget.spec.clone().unwrap_or_default();
     let status = budget.status.clone().unwrap_or_default();
     text.field(0, "Name", budget.metadata.name());
@@ -30,29 +30,28 @@ pub(super) fn budget(text: &mut Text, budget: &PodDisruptionBudget) {
     text.field(2, "Total", status.expected_pods.unwrap_or(0));
 }
 
-pub(super) fn limit_range(text: &mut Text, range: &LimitRange) {
+pub(super) fn describe_limit_range(text: &mut DescribeWriter, range: &LimitRange) {
     text.field(0, "Name", range.metadata.name());
     text.field(0, "Namespace", range.metadata.namespace());
-    limits(text, range, "");
+    write_limits(text, range, "");
 }
 
 /// The table of limits, also as part of a Namespace.
-pub(super) fn limits(text: &mut Text, range: &LimitRange, indent: &str) {
+pub(super) fn write_limits(text: &mut DescribeWriter, range: &LimitRange, indent: &str) {
     let titles = "Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio";
     text.line(0, format_args!("{indent}{titles}"));
     let ruler = "----\t--------\t---\t---\t---------------\t-------------\t-----------------------";
     text.line(0, format_args!("{indent}{ruler}"));
-    limit_rows(text, range, indent);
+    write_limit_rows(text, range, indent);
 }
 
-/// The rows of [`limits`].
-pub(super) fn limit_rows(text: &mut Text, range: &LimitRange, indent: &str) {
+pub(super) fn write_limit_rows(text: &mut DescribeWriter, range: &LimitRange, indent: &str) {
     for item in range.spec.iter().flat_map(|spec| &spec.limits) {
-        rows(text, item, indent);
+        write_item_rows(text, item, indent);
     }
 }
 
-fn rows(text: &mut Text, item: &LimitRangeItem, indent: &str) {
+fn write_item_rows(text: &mut DescribeWriter, item: &LimitRangeItem, indent: &str) {
     let columns = [&item.min, &item.max, &item.default_request, &item.default, &item.max_limit_request_ratio];
     let resources: BTreeSet<&String> =
         columns.iter().flat_map(|amounts| amounts.iter().flatten()).map(|(key, _)| key).collect();
@@ -65,7 +64,7 @@ fn rows(text: &mut Text, item: &LimitRangeItem, indent: &str) {
     }
 }
 
-pub(super) fn network_policy(text: &mut Text, policy: &NetworkPolicy) {
+pub(super) fn describe_network_policy(text: &mut DescribeWriter, policy: &NetworkPolicy) {
     let (meta, spec) = (&policy.metadata, policy.spec.clone().unwrap_or_default());
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
@@ -83,14 +82,14 @@ pub(super) fn network_policy(text: &mut Text, policy: &NetworkPolicy) {
     if has("Ingress") {
         text.line(1, "Allowing ingress traffic:");
         let rules = spec.ingress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.from.as_deref()));
-        traffic(text, &rules.collect::<Vec<_>>(), &INGRESS);
+        write_rules(text, &rules.collect::<Vec<_>>(), &INGRESS);
     } else {
         text.line(1, "Not affecting ingress traffic");
     }
     if has("Egress") {
         text.line(1, "Allowing egress traffic:");
         let rules = spec.egress.iter().flatten().map(|rule| (rule.ports.as_deref(), rule.to.as_deref()));
-        traffic(text, &rules.collect::<Vec<_>>(), &EGRESS);
+        write_rules(text, &rules.collect::<Vec<_>>(), &EGRESS);
     } else {
         text.line(1, "Not affecting egress traffic");
     }
@@ -102,21 +101,21 @@ fn selects_all(selector: &LabelSelector) -> bool {
         && selector.match_expressions.as_ref().is_none_or(Vec::is_empty)
 }
 
-/// The words of one direction.
+/// The wording that differs between ingress and egress rules.
 struct Direction {
-    none: &'static str,
-    peer: &'static str,
-    any: &'static str,
+    name: &'static str,
+    peer_label: &'static str,
+    peer_role: &'static str,
 }
 
-const INGRESS: Direction = Direction { none: "ingress", peer: "From", any: "source" };
-const EGRESS: Direction = Direction { none: "egress", peer: "To", any: "destination" };
+const INGRESS: Direction = Direction { name: "ingress", peer_label: "From", peer_role: "source" };
+const EGRESS: Direction = Direction { name: "egress", peer_label: "To", peer_role: "destination" };
 
 type Rule<'r> = (Option<&'r [NetworkPolicyPort]>, Option<&'r [NetworkPolicyPeer]>);
 
-fn traffic(text: &mut Text, rules: &[Rule<'_>], words: &Direction) {
+fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direction) {
     if rules.is_empty() {
-        return text.line(2, format_args!("<none> (Selected pods are isolated for {} connectivity)", words.none));
+        return text.line(2, format_args!("<none> (Selected pods are isolated for {} connectivity)", direction.name));
     }
     for (index, (ports, peers)) in rules.iter().enumerate() {
         if index > 0 {
@@ -132,16 +131,19 @@ fn traffic(text: &mut Text, rules: &[Rule<'_>], words: &Direction) {
         }
         let peers = peers.unwrap_or_default();
         if peers.is_empty() {
-            text.line(2, format_args!("{}: <any> (traffic not restricted by {})", words.peer, words.any));
+            text.line(
+                2,
+                format_args!("{}: <any> (traffic not restricted by {})", direction.peer_label, direction.peer_role),
+            );
         }
         for one in peers {
-            text.line(2, format_args!("{}:", words.peer));
-            peer(text, one);
+            text.line(2, format_args!("{}:", direction.peer_label));
+            write_peer(text, one);
         }
     }
 }
 
-fn peer(text: &mut Text, peer: &NetworkPolicyPeer) {
+fn write_peer(text: &mut DescribeWriter, peer: &NetworkPolicyPeer) {
     if let Some(selector) = &peer.namespace_selector {
         text.line(3, format_args!("NamespaceSelector: {}", format_typed(Some(selector))));
     }

@@ -1,11 +1,11 @@
-//! PriorityClasses.
+//! `kubectl describe` for PriorityClasses.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::scheduling::PriorityClass;
 use podlab_model::selector::format_labels;
 
-pub(super) fn describe(text: &mut Text, class: &PriorityClass) {
+pub(super) fn describe(text: &mut DescribeWriter, class: &PriorityClass) {
     text.field(0, "Name", class.metadata.name());
     text.field(0, "Value", class.value.unwrap_or(0));
     text.field(0, "GlobalDefault", class.global_default.unwrap_or(false));

@@ -1,16 +1,17 @@
-//! Roles and their bindings. Source: `roleDescriber`, `DescribePolicyRules`, `roleBindingDescriber`, `rbac/helpers.go`.
+//! `kubectl describe` for roles and role bindings. Source: `roleDescriber`, `DescribePolicyRules`, `roleBindingDescriber`,
+//! `rbac/helpers.go`.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::rbac::{PolicyRule, RoleRef, Subject};
 
-pub(super) fn describe_role(text: &mut Text, meta: &ObjectMeta, rules: Option<&[PolicyRule]>) {
-    head(text, meta);
+pub(super) fn describe_role(text: &mut DescribeWriter, meta: &ObjectMeta, rules: Option<&[PolicyRule]>) {
+    write_header(text, meta);
     text.line(0, "PolicyRule:");
     text.line(1, "Resources\tNon-Resource URLs\tResource Names\tVerbs");
     text.line(1, "---------\t-----------------\t--------------\t-----");
-    let mut rules: Vec<PolicyRule> = compact(rules.unwrap_or_default().iter().flat_map(broken_down).collect());
+    let mut rules: Vec<PolicyRule> = compact(rules.unwrap_or_default().iter().flat_map(break_down_rule).collect());
     rules.sort_by_key(sort_key);
     for rule in &rules {
         let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default().join(" ");
@@ -18,7 +19,7 @@ pub(super) fn describe_role(text: &mut Text, meta: &ObjectMeta, rules: Option<&[
             1,
             format_args!(
                 "{}\t[{}]\t[{}]\t[{}]",
-                resource(rule),
+                format_resource(rule),
                 list(&rule.non_resource_urls),
                 list(&rule.resource_names),
                 rule.verbs.join(" ")
@@ -27,8 +28,13 @@ pub(super) fn describe_role(text: &mut Text, meta: &ObjectMeta, rules: Option<&[
     }
 }
 
-pub(super) fn describe_binding(text: &mut Text, meta: &ObjectMeta, role: &RoleRef, subjects: Option<&[Subject]>) {
-    head(text, meta);
+pub(super) fn describe_binding(
+    text: &mut DescribeWriter,
+    meta: &ObjectMeta,
+    role: &RoleRef,
+    subjects: Option<&[Subject]>,
+) {
+    write_header(text, meta);
     text.line(0, "Role:");
     text.field(1, "Kind", &role.kind);
     text.field(1, "Name", &role.name);
@@ -41,14 +47,14 @@ pub(super) fn describe_binding(text: &mut Text, meta: &ObjectMeta, role: &RoleRe
     }
 }
 
-fn head(text: &mut Text, meta: &ObjectMeta) {
+fn write_header(text: &mut DescribeWriter, meta: &ObjectMeta) {
     text.field(0, "Name", meta.name());
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
 }
 
 /// One rule for each group, resource, name and URL. Source: `BreakdownRule`.
-fn broken_down(rule: &PolicyRule) -> Vec<PolicyRule> {
+fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
     let list = |texts: &Option<Vec<String>>| texts.clone().unwrap_or_default();
     let mut simple = Vec::new();
     for group in list(&rule.api_groups) {
@@ -77,7 +83,7 @@ fn broken_down(rule: &PolicyRule) -> Vec<PolicyRule> {
 
 /// Rules about the same resource and name become one. Source: `CompactRules`.
 fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
-    let mut done: Vec<PolicyRule> = Vec::new();
+    let mut compacted: Vec<PolicyRule> = Vec::new();
     for rule in rules {
         let same = |other: &&mut PolicyRule| {
             rule.non_resource_urls.is_none()
@@ -85,15 +91,15 @@ fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
                 && other.resources == rule.resources
                 && other.resource_names == rule.resource_names
         };
-        match done.iter_mut().find(same) {
+        match compacted.iter_mut().find(same) {
             Some(known) => {
                 let new = rule.verbs.into_iter().filter(|verb| !known.verbs.contains(verb)).collect::<Vec<_>>();
                 known.verbs.extend(new);
             }
-            None => done.push(rule),
+            None => compacted.push(rule),
         }
     }
-    done
+    compacted
 }
 
 /// Source: `SortableRuleSlice` compares the rules as the generated code prints them.
@@ -110,14 +116,14 @@ fn sort_key(rule: &PolicyRule) -> String {
 }
 
 /// `deployments.apps`, `deployments.apps/scale`.
-fn resource(rule: &PolicyRule) -> String {
+fn format_resource(rule: &PolicyRule) -> String {
     let first = |texts: &Option<Vec<String>>| texts.iter().flatten().next().cloned().unwrap_or_default();
     let (group, resource) = (first(&rule.api_groups), first(&rule.resources));
     if group.is_empty() {
         return resource;
     }
     match resource.split_once('/') {
-        Some((resource, part)) => format!("{resource}.{group}/{part}"),
+        Some((resource, subresource)) => format!("{resource}.{group}/{subresource}"),
         None => format!("{resource}.{group}"),
     }
 }

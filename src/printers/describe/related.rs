@@ -1,4 +1,4 @@
-//! What a description needs to know besides the object itself.
+//! The related objects (events, Pods, EndpointSlices, …) that `kubectl describe` shows with an object.
 
 use std::sync::Arc;
 
@@ -8,42 +8,38 @@ use podlab_model::metav1::ObjectMeta;
 use podlab_model::selector::Selector;
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
 
-/// The surroundings of a described object. More objects than needed do no harm: each description picks its own.
+/// The context of a description. Extra objects are harmless: each describer filters them.
 #[derive(Clone, Debug)]
 pub struct Related<'o> {
-    /// The present instant.
     pub now: SimTime,
-    /// What [`needs`] asked for, or a whole cluster.
+    /// The results of [`related_queries`], or all objects of the cluster.
     pub objects: &'o [Object],
-    /// Whether Events are told at all (`--show-events`).
+    /// `--show-events`.
     pub with_events: bool,
 }
 
-/// A list, or a single object, that a description needs.
+/// A get or list request for related objects. An empty selector matches everything.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Need {
-    /// Of which kind.
+pub struct RelatedQuery {
     pub kind: Kind,
-    /// In which namespace; empty for all.
+    /// Empty for all namespaces.
     pub namespace: String,
-    /// Only this object; empty for a list.
+    /// Empty for a list.
     pub name: String,
-    /// Only with these labels; empty for all.
-    pub labels: String,
-    /// Only with these fields; empty for all.
-    pub fields: String,
+    pub label_selector: String,
+    pub field_selector: String,
 }
 
 impl<'o> Related<'o> {
     /// All objects of one kind, in the order given.
-    pub fn of<R: Resource>(&self) -> impl Iterator<Item = &'o Arc<R>> + use<'o, R> {
+    pub fn of_kind<R: Resource>(&self) -> impl Iterator<Item = &'o Arc<R>> + use<'o, R> {
         self.objects.iter().filter_map(R::of)
     }
 
     /// The events about `object`, oldest first.
     #[must_use]
     pub fn events_of(&self, object: &Object) -> Vec<&'o Arc<Event>> {
-        let mut events: Vec<_> = self.of::<Event>().filter(|event| is_about(event, object)).collect();
+        let mut events: Vec<_> = self.of_kind::<Event>().filter(|event| is_about(event, object)).collect();
         events.sort_by_key(|event| event.last_timestamp.as_ref().map(|at| at.0));
         events
     }
@@ -51,11 +47,11 @@ impl<'o> Related<'o> {
     /// The Pods that `owner` manages.
     pub(super) fn pods_of(&self, owner: &ObjectMeta) -> impl Iterator<Item = &'o Arc<Pod>> + use<'o> {
         let uid = owner.uid().to_owned();
-        self.of::<Pod>().filter(move |pod| pod.metadata.controller().is_some_and(|owner| owner.uid == uid))
+        self.of_kind::<Pod>().filter(move |pod| pod.metadata.controller().is_some_and(|owner| owner.uid == uid))
     }
 
-    /// The Pods that use `claim`, by name.
-    pub(super) fn users_of(&self, claim: &PersistentVolumeClaim) -> Vec<&'o Arc<Pod>> {
+    /// Sorted by name.
+    pub(super) fn pods_using(&self, claim: &PersistentVolumeClaim) -> Vec<&'o Arc<Pod>> {
         let name = claim.metadata.name();
         let uses = |pod: &&Arc<Pod>| {
             let mut volumes = pod.spec.volumes.iter().flatten();
@@ -63,37 +59,37 @@ impl<'o> Related<'o> {
                 .any(|volume| volume.persistent_volume_claim.as_ref().is_some_and(|source| source.claim_name == name));
             mounted || claim.metadata.owners().iter().any(|owner| owner.uid == pod.metadata.uid())
         };
-        let near = |pod: &&Arc<Pod>| pod.metadata.namespace() == claim.metadata.namespace();
-        let mut pods: Vec<_> = self.of::<Pod>().filter(near).filter(uses).collect();
+        let in_namespace = |pod: &&Arc<Pod>| pod.metadata.namespace() == claim.metadata.namespace();
+        let mut pods: Vec<_> = self.of_kind::<Pod>().filter(in_namespace).filter(uses).collect();
         pods.sort_by(|one, other| one.metadata.name().cmp(other.metadata.name()));
         pods
     }
 }
 
 fn is_about(event: &Event, object: &Object) -> bool {
-    let about = &event.involved_object;
-    let uid = about.uid.as_deref().unwrap_or_default();
+    let involved = &event.involved_object;
+    let uid = involved.uid.as_deref().unwrap_or_default();
     // The kubelet reports about its node under the node's name, not its UID.
     let same_uid = uid.is_empty() || uid == object.meta().uid() || object.kind() == Kind::Node && uid == object.name();
-    about.kind.as_deref() == Some(object.kind().name())
-        && about.name.as_deref().unwrap_or_default() == object.name()
-        && about.namespace.as_deref().unwrap_or_default() == object.namespace()
+    involved.kind.as_deref() == Some(object.kind().name())
+        && involved.name.as_deref().unwrap_or_default() == object.name()
+        && involved.namespace.as_deref().unwrap_or_default() == object.namespace()
         && same_uid
 }
 
-/// What [`describe`](super::describe) wants to know besides `object`.
+/// The requests whose results [`describe`](super::describe) needs for `object`.
 #[must_use]
-pub fn needs(object: &Object) -> Vec<Need> {
+pub fn related_queries(object: &Object) -> Vec<RelatedQuery> {
     let namespace = object.namespace().to_owned();
-    let list = |kind, namespace: &str, labels: String, fields: String| Need {
+    let list = |kind, namespace: &str, labels: String, fields: String| RelatedQuery {
         kind,
         namespace: namespace.to_owned(),
         name: String::new(),
-        labels,
-        fields,
+        label_selector: labels,
+        field_selector: fields,
     };
     let matching = |selector: Option<&_>| Selector::from_typed(selector).map(|found| found.to_string());
-    let mut needs = match object {
+    let mut queries = match object {
         Object::Namespace(_) => vec![
             list(Kind::ResourceQuota, object.name(), String::new(), String::new()),
             list(Kind::LimitRange, object.name(), String::new(), String::new()),
@@ -101,7 +97,7 @@ pub fn needs(object: &Object) -> Vec<Need> {
         Object::Node(_) => {
             let name = object.name().to_owned();
             let running = format!("spec.nodeName={name},status.phase!=Failed,status.phase!=Succeeded");
-            let lease = Need { name, ..list(Kind::Lease, NODE_LEASES, String::new(), String::new()) };
+            let lease = RelatedQuery { name, ..list(Kind::Lease, NODE_LEASE_NAMESPACE, String::new(), String::new()) };
             vec![list(Kind::Pod, "", String::new(), running), lease]
         }
         Object::ReplicaSet(set) => {
@@ -113,7 +109,7 @@ pub fn needs(object: &Object) -> Vec<Need> {
             vec![list(Kind::ReplicaSet, &namespace, labels, String::new())]
         }
         Object::Service(_) => {
-            let labels = format!("{SERVICE_NAME}={}", object.name());
+            let labels = format!("{SERVICE_NAME_LABEL}={}", object.name());
             vec![list(Kind::EndpointSlice, &namespace, labels, String::new())]
         }
         Object::StatefulSet(set) => {
@@ -138,13 +134,11 @@ pub fn needs(object: &Object) -> Vec<Need> {
     if super::has_events(object.kind()) {
         let (kind, name) = (object.kind().name(), object.name());
         let fields = format!("involvedObject.kind={kind},involvedObject.name={name}");
-        needs.push(list(Kind::Event, &namespace, String::new(), fields));
+        queries.push(list(Kind::Event, &namespace, String::new(), fields));
     }
-    needs
+    queries
 }
 
-/// Where the leases of nodes live.
-pub(super) const NODE_LEASES: &str = "kube-node-lease";
+pub(super) const NODE_LEASE_NAMESPACE: &str = "kube-node-lease";
 
-/// The label that joins a slice to its Service.
-pub(super) const SERVICE_NAME: &str = "kubernetes.io/service-name";
+pub(super) const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";

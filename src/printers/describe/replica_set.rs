@@ -1,15 +1,15 @@
-//! ReplicaSets.
+//! `kubectl describe` for ReplicaSets.
 
-use super::pod::controlled_by;
+use super::pod::write_controlled_by;
 use super::pod_template;
 use super::related::Related;
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::Meta;
 use podlab_model::apps::ReplicaSet;
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::selector::format_typed;
 
-pub(super) fn describe(text: &mut Text, set: &ReplicaSet, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, set: &ReplicaSet, related: &Related<'_>) {
     let spec = set.spec.clone().unwrap_or_default();
     let status = set.status.clone().unwrap_or_default();
     text.field(0, "Name", set.metadata.name());
@@ -17,7 +17,7 @@ pub(super) fn describe(text: &mut Text, set: &ReplicaSet, related: &Related<'_>)
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
     text.labels("Labels", set.metadata.labels.as_ref());
     text.annotations("Annotations", set.metadata.annotations.as_ref());
-    controlled_by(text, &set.metadata);
+    write_controlled_by(text, &set.metadata);
     text.field(0, "Replicas", format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)));
     let count = |phase: &str| related.pods_of(&set.metadata).filter(|pod| pod.phase() == phase).count();
     let (running, waiting) = (count("Running"), count("Pending"));

@@ -1,19 +1,19 @@
-//! ResourceQuotas.
+//! `kubectl describe` for ResourceQuotas.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::core::ResourceQuota;
 use podlab_model::quantity::Quantity;
 use podlab_model::{Meta, metav1};
 
-pub(super) fn describe(text: &mut Text, quota: &ResourceQuota) {
+pub(super) fn describe(text: &mut DescribeWriter, quota: &ResourceQuota) {
     text.field(0, "Name", quota.metadata.name());
     text.field(0, "Namespace", quota.metadata.namespace());
-    rows(text, quota, 0, "----");
+    write_usage(text, quota, 0, "----");
 }
 
-/// Scopes and resources, under a ruler of that length; inside a Namespace it is shorter.
-pub(super) fn rows(text: &mut Text, quota: &ResourceQuota, level: usize, ruler: &str) {
-    scopes(text, quota, level);
+/// Writes the scopes and the usage table. `ruler` underlines the headers; it is shorter in a Namespace's description.
+pub(super) fn write_usage(text: &mut DescribeWriter, quota: &ResourceQuota, level: usize, ruler: &str) {
+    write_scopes(text, quota, level);
     text.line(level, "Resource\tUsed\tHard");
     text.line(level, format_args!("--------\t{ruler}\t{ruler}"));
     let status = quota.status.clone().unwrap_or_default();
@@ -24,7 +24,7 @@ pub(super) fn rows(text: &mut Text, quota: &ResourceQuota, level: usize, ruler: 
     }
 }
 
-/// What is used, in the family of suffixes in which the limit is written.
+/// Formats `used` with the suffix format (binary or decimal) of `hard`.
 fn in_format_of(used: &metav1::WireQuantity, hard: &metav1::WireQuantity) -> String {
     match (Quantity::try_from(used), Quantity::try_from(hard)) {
         (Ok(amount), Ok(hard)) if amount.format() != hard.format() => {
@@ -34,7 +34,7 @@ fn in_format_of(used: &metav1::WireQuantity, hard: &metav1::WireQuantity) -> Str
     }
 }
 
-fn scopes(text: &mut Text, quota: &ResourceQuota, level: usize) {
+fn write_scopes(text: &mut DescribeWriter, quota: &ResourceQuota, level: usize) {
     let mut scopes = quota.spec.as_ref().and_then(|spec| spec.scopes.clone()).unwrap_or_default();
     if scopes.is_empty() {
         return;
@@ -42,13 +42,13 @@ fn scopes(text: &mut Text, quota: &ResourceQuota, level: usize) {
     scopes.sort();
     text.field(level, "Scopes", scopes.join(", "));
     let bullet = if level == 0 { " * " } else { "* " };
-    for help in scopes.iter().filter_map(|scope| help(scope)) {
+    for help in scopes.iter().filter_map(|scope| scope_help(scope)) {
         text.line(level, format_args!("{bullet}{help}"));
     }
 }
 
 /// Source: `helpTextForResourceQuotaScope`.
-fn help(scope: &str) -> Option<&'static str> {
+fn scope_help(scope: &str) -> Option<&'static str> {
     Some(match scope {
         "Terminating" => {
             "Matches all pods that have an active deadline. These pods have a limited lifespan on a node before being \

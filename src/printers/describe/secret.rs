@@ -1,10 +1,10 @@
-//! Secrets: sizes, never contents.
+//! `kubectl describe` for Secrets. Values are shown as sizes, except for a service account token.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::core::Secret;
 
-pub(super) fn describe(text: &mut Text, secret: &Secret) {
-    text.head(&secret.metadata);
+pub(super) fn describe(text: &mut DescribeWriter, secret: &Secret) {
+    text.header(&secret.metadata);
     let type_ = secret.type_.as_deref().unwrap_or_default();
     text.line(0, format_args!("\nType:\t{type_}"));
     text.line(0, "\nData\n====");

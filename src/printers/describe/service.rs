@@ -1,10 +1,10 @@
-//! Services.
+//! `kubectl describe` for Services.
 
 use std::sync::Arc;
 
 use super::container::int_or_string;
-use super::related::{Related, SERVICE_NAME};
-use super::text::{Text, or_none};
+use super::related::{Related, SERVICE_NAME_LABEL};
+use super::writer::{DescribeWriter, or_none};
 use podlab_model::Meta;
 use podlab_model::core::{Service, ServicePort, ServiceSpec};
 use podlab_model::discovery::EndpointSlice;
@@ -13,18 +13,19 @@ use podlab_model::selector::format_labels;
 /// How many endpoints are shown by name.
 const ENDPOINTS_MAX: usize = 3;
 
-pub(super) fn describe(text: &mut Text, service: &Service, related: &Related<'_>) {
+pub(super) fn describe(text: &mut DescribeWriter, service: &Service, related: &Related<'_>) {
     let spec = service.spec.clone().unwrap_or_default();
-    text.head(&service.metadata);
+    text.header(&service.metadata);
     text.field(0, "Selector", format_labels(&spec.selector.clone().unwrap_or_default()));
     text.field(0, "Type", spec.type_.as_deref().unwrap_or_default());
     text.optional(0, "IP Family Policy", spec.ip_family_policy.as_deref());
-    addresses(text, service, &spec);
-    let own = |slice: &&Arc<EndpointSlice>| {
+    write_addresses(text, service, &spec);
+    let belongs_to_service = |slice: &&Arc<EndpointSlice>| {
         let meta = &slice.metadata;
-        meta.namespace() == service.metadata.namespace() && meta.label(SERVICE_NAME) == Some(service.metadata.name())
+        meta.namespace() == service.metadata.namespace()
+            && meta.label(SERVICE_NAME_LABEL) == Some(service.metadata.name())
     };
-    let slices: Vec<_> = related.of::<EndpointSlice>().filter(own).collect();
+    let slices: Vec<_> = related.of_kind::<EndpointSlice>().filter(belongs_to_service).collect();
     for port in spec.ports.iter().flatten() {
         describe_port(text, port, &slices);
     }
@@ -39,7 +40,7 @@ pub(super) fn describe(text: &mut Text, service: &Service, related: &Related<'_>
     text.optional(0, "Traffic Distribution", spec.traffic_distribution.as_deref());
 }
 
-fn addresses(text: &mut Text, service: &Service, spec: &ServiceSpec) {
+fn write_addresses(text: &mut DescribeWriter, service: &Service, spec: &ServiceSpec) {
     let joined = |list: &Option<Vec<String>>| list.clone().unwrap_or_default().join(",");
     text.field(0, "IP Families", or_none(&joined(&spec.ip_families)));
     text.field(0, "IP", spec.cluster_ip.as_deref().unwrap_or_default());
@@ -58,9 +59,9 @@ fn addresses(text: &mut Text, service: &Service, spec: &ServiceSpec) {
     text.optional(0, "LoadBalancer Ingress", Some(&list.join(", ")));
 }
 
-fn describe_port(text: &mut Text, port: &ServicePort, slices: &[&Arc<EndpointSlice>]) {
-    let plain = port.name.as_deref().unwrap_or_default();
-    let name = if plain.is_empty() { "<unset>" } else { plain };
+fn describe_port(text: &mut DescribeWriter, port: &ServicePort, slices: &[&Arc<EndpointSlice>]) {
+    let port_name = port.name.as_deref().unwrap_or_default();
+    let name = if port_name.is_empty() { "<unset>" } else { port_name };
     let protocol = port.protocol.as_deref().unwrap_or_default();
     text.field(0, "Port", format_args!("{name}\t{}/{protocol}", port.port));
     let target = port.target_port.as_ref().map_or_else(|| "0".into(), int_or_string);
@@ -69,7 +70,7 @@ fn describe_port(text: &mut Text, port: &ServicePort, slices: &[&Arc<EndpointSli
     if let Some(node_port) = port.node_port.filter(|&node_port| node_port != 0) {
         text.field(0, "NodePort", format_args!("{name}\t{node_port}/{protocol}"));
     }
-    text.field(0, "Endpoints", endpoints(slices, plain));
+    text.field(0, "Endpoints", endpoints(slices, port_name));
 }
 
 /// The ready endpoints behind a port; headless Services may have slices without ports.

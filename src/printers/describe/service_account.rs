@@ -1,10 +1,10 @@
-//! ServiceAccounts.
+//! `kubectl describe` for ServiceAccounts.
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::core::ServiceAccount;
 
-pub(super) fn describe(text: &mut Text, account: &ServiceAccount) {
-    text.head(&account.metadata);
+pub(super) fn describe(text: &mut DescribeWriter, account: &ServiceAccount) {
+    text.header(&account.metadata);
     let secrets = account.image_pull_secrets.iter().flatten();
     let names: Vec<&str> = secrets.map(|secret| secret.name.as_str()).collect();
     if names.is_empty() {

@@ -1,17 +1,16 @@
-//! StorageClasses.
+//! `kubectl describe` for StorageClasses.
 
-use super::text::{Text, title_bool};
+use super::writer::{DescribeWriter, title_bool};
 use podlab_model::Meta;
 use podlab_model::selector::format_labels;
 use podlab_model::storage::StorageClass;
 
-/// The annotation of the class that claims without one get.
-const IS_DEFAULT: &str = "storageclass.kubernetes.io/is-default-class";
+const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 
-pub(super) fn describe(text: &mut Text, class: &StorageClass) {
+pub(super) fn describe(text: &mut DescribeWriter, class: &StorageClass) {
     let map = |map: &Option<_>| format_labels(&map.clone().unwrap_or_default());
     text.field(0, "Name", class.metadata.name());
-    let is_default = class.metadata.annotation(IS_DEFAULT) == Some("true");
+    let is_default = class.metadata.annotation(DEFAULT_CLASS_ANNOTATION) == Some("true");
     text.field(0, "IsDefaultClass", if is_default { "Yes" } else { "No" });
     text.field(0, "Annotations", map(&class.metadata.annotations));
     text.field(0, "Provisioner", &class.provisioner);

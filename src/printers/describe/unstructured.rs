@@ -1,27 +1,27 @@
-//! Kinds for which upstream has no description of their own: their fields, in alphabetical order.
+//! The generic describer, for kinds without one of their own: prints all fields in alphabetical order.
 //!
 //! Source: `genericDescriber` and `printUnstructuredContent` of `describe.go`, `fatih/camelcase`.
 
 use serde_json::{Map, Value};
 
-use super::text::Text;
+use super::writer::DescribeWriter;
 use podlab_model::Object;
 use podlab_model::patch::go_print;
 
-/// What stands above already, or nobody wants to read.
+/// Fields that are hidden or already in the header.
 const SKIPPED: [&str; 5] =
     [".metadata.managedFields", ".metadata.name", ".metadata.namespace", ".metadata.labels", ".metadata.annotations"];
 /// Written in capitals inside a label.
 const ACRONYMS: [&str; 5] = ["API", "URL", "UID", "OSB", "GUID"];
 
-pub(super) fn describe(text: &mut Text, object: &Object) {
-    text.head(object.meta());
+pub(super) fn describe(text: &mut DescribeWriter, object: &Object) {
+    text.header(object.meta());
     if let Value::Object(fields) = crate::manifest::value(object) {
-        content(text, 0, &fields, "");
+        write_fields(text, 0, &fields, "");
     }
 }
 
-fn content(text: &mut Text, level: usize, fields: &Map<String, Value>, path: &str) {
+fn write_fields(text: &mut DescribeWriter, level: usize, fields: &Map<String, Value>, path: &str) {
     let mut names: Vec<&String> = fields.keys().collect();
     names.sort();
     for name in names {
@@ -30,13 +30,13 @@ fn content(text: &mut Text, level: usize, fields: &Map<String, Value>, path: &st
         match value {
             Value::Object(inner) => {
                 text.line(level, format_args!("{}:", label(name)));
-                content(text, level + 1, inner, &path);
+                write_fields(text, level + 1, inner, &path);
             }
             Value::Array(items) => {
                 text.line(level, format_args!("{}:", label(name)));
                 for item in items {
                     match item {
-                        Value::Object(inner) => content(text, level + 1, inner, &path),
+                        Value::Object(inner) => write_fields(text, level + 1, inner, &path),
                         other => text.line(level + 1, go_print(other)),
                     }
                 }
@@ -51,20 +51,20 @@ fn label(field: &str) -> String {
     if field.chars().any(|letter| !letter.is_alphabetic() && letter != '-') {
         return field.to_owned();
     }
-    let words = words(field).into_iter().map(|word| {
+    let words = split_camel_case(field).into_iter().map(|word| {
         let upper = word.to_uppercase();
-        if ACRONYMS.contains(&upper.as_str()) { upper } else { title(&word) }
+        if ACRONYMS.contains(&upper.as_str()) { upper } else { capitalize(&word) }
     });
     words.collect::<Vec<_>>().join(" ")
 }
 
-fn title(word: &str) -> String {
+fn capitalize(word: &str) -> String {
     let mut letters = word.chars();
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
-/// `podIPs` as `pod`, `IPs`; `APIServer` as `API`, `Server`.
-fn words(field: &str) -> Vec<String> {
+/// `APIServer` becomes `API`, `Server`; `podIPs` becomes `pod`, `I`, `Ps`, as upstream.
+fn split_camel_case(field: &str) -> Vec<String> {
     #[derive(Clone, Copy, PartialEq, Eq)]
     enum Class {
         Lower,

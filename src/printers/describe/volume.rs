@@ -1,30 +1,30 @@
-//! Volumes of Pods and templates, and the sources of PersistentVolumes that they share.
+//! The `Volumes` section of `kubectl describe`, and the volume sources shared with PersistentVolumes.
 
-use super::persistent_volume_claim::ephemeral;
-use super::text::Text;
+use super::persistent_volume_claim::write_claim_template;
+use super::writer::DescribeWriter;
 use podlab_model::core::{
     CSIVolumeSource, DownwardAPIVolumeSource, EmptyDirVolumeSource, HostPathVolumeSource, NFSVolumeSource,
     ProjectedVolumeSource, Volume,
 };
 use podlab_model::quantity::Quantity;
 
-pub(super) fn describe(text: &mut Text, volumes: Option<&[Volume]>, space: &str) {
+pub(super) fn describe(text: &mut DescribeWriter, volumes: Option<&[Volume]>, indent: &str) {
     let volumes = volumes.unwrap_or_default();
     if volumes.is_empty() {
-        return text.field(0, &format!("{space}Volumes"), "<none>");
+        return text.field(0, &format!("{indent}Volumes"), "<none>");
     }
-    text.line(0, format_args!("{space}Volumes:"));
+    text.line(0, format_args!("{indent}Volumes:"));
     for volume in volumes {
-        text.line(1, format_args!("{}{}:", if space.is_empty() { "" } else { " " }, volume.name));
-        source(text, volume);
+        text.line(1, format_args!("{}{}:", if indent.is_empty() { "" } else { " " }, volume.name));
+        write_source(text, volume);
     }
 }
 
-fn source(text: &mut Text, volume: &Volume) {
+fn write_source(text: &mut DescribeWriter, volume: &Volume) {
     if let Some(path) = &volume.host_path {
-        host_path(text, path);
+        write_host_path(text, path);
     } else if let Some(dir) = &volume.empty_dir {
-        empty_dir(text, dir);
+        write_empty_dir(text, dir);
     } else if let Some(git) = &volume.git_repo {
         text.field(2, "Type", "GitRepo (a volume that is pulled from git when the pod is created)");
         text.field(2, "Repository", &git.repository);
@@ -38,7 +38,7 @@ fn source(text: &mut Text, volume: &Volume) {
         text.field(2, "Name", &map.name);
         text.field(2, "Optional", map.optional.unwrap_or(false));
     } else if let Some(share) = &volume.nfs {
-        nfs(text, share);
+        write_nfs(text, share);
     } else if let Some(claim) = &volume.persistent_volume_claim {
         let type_ = "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";
         text.field(2, "Type", type_);
@@ -48,14 +48,14 @@ fn source(text: &mut Text, volume: &Volume) {
         let type_ = "EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)";
         text.field(2, "Type", type_);
         if let Some(template) = &source.volume_claim_template {
-            ephemeral(text, template);
+            write_claim_template(text, template);
         }
     } else if let Some(source) = &volume.downward_api {
-        downward_api(text, source);
+        write_downward_api(text, source);
     } else if let Some(source) = &volume.projected {
-        projected(text, source);
+        write_projected(text, source);
     } else if let Some(source) = &volume.csi {
-        csi(text, source);
+        write_csi(text, source);
     } else if let Some(image) = &volume.image {
         text.field(2, "Type", "Image (a container image or OCI artifact)");
         text.field(2, "Reference", image.reference.as_deref().unwrap_or_default());
@@ -65,27 +65,27 @@ fn source(text: &mut Text, volume: &Volume) {
     }
 }
 
-pub(super) fn host_path(text: &mut Text, path: &HostPathVolumeSource) {
+pub(super) fn write_host_path(text: &mut DescribeWriter, path: &HostPathVolumeSource) {
     text.field(2, "Type", "HostPath (bare host directory volume)");
     text.field(2, "Path", &path.path);
     text.field(2, "HostPathType", path.type_.as_deref().unwrap_or("<none>"));
 }
 
-fn empty_dir(text: &mut Text, dir: &EmptyDirVolumeSource) {
+fn write_empty_dir(text: &mut DescribeWriter, dir: &EmptyDirVolumeSource) {
     let limit = dir.size_limit.as_ref().filter(|limit| Quantity::try_from(*limit).is_ok_and(|limit| limit.sign() > 0));
     text.field(2, "Type", "EmptyDir (a temporary directory that shares a pod's lifetime)");
     text.field(2, "Medium", dir.medium.as_deref().unwrap_or_default());
     text.field(2, "SizeLimit", limit.map_or("<unset>", |limit| limit.0.as_str()));
 }
 
-pub(super) fn nfs(text: &mut Text, share: &NFSVolumeSource) {
+pub(super) fn write_nfs(text: &mut DescribeWriter, share: &NFSVolumeSource) {
     text.field(2, "Type", "NFS (an NFS mount that lasts the lifetime of a pod)");
     text.field(2, "Server", &share.server);
     text.field(2, "Path", &share.path);
     text.field(2, "ReadOnly", share.read_only.unwrap_or(false));
 }
 
-fn downward_api(text: &mut Text, source: &DownwardAPIVolumeSource) {
+fn write_downward_api(text: &mut DescribeWriter, source: &DownwardAPIVolumeSource) {
     text.field(2, "Type", "DownwardAPI (a volume populated by information about the pod)");
     text.line(2, "Items:");
     for item in source.items.iter().flatten() {
@@ -98,7 +98,7 @@ fn downward_api(text: &mut Text, source: &DownwardAPIVolumeSource) {
     }
 }
 
-fn projected(text: &mut Text, projected: &ProjectedVolumeSource) {
+fn write_projected(text: &mut DescribeWriter, projected: &ProjectedVolumeSource) {
     text.field(2, "Type", "Projected (a volume that contains injected data from multiple sources)");
     for source in projected.sources.iter().flatten() {
         if let Some(secret) = &source.secret {
@@ -115,15 +115,18 @@ fn projected(text: &mut Text, projected: &ProjectedVolumeSource) {
     }
 }
 
-fn csi(text: &mut Text, source: &CSIVolumeSource) {
+fn write_csi(text: &mut DescribeWriter, source: &CSIVolumeSource) {
     text.field(2, "Type", "CSI (a Container Storage Interface (CSI) volume source)");
     text.field(2, "Driver", &source.driver);
     text.field(2, "FSType", source.fs_type.as_deref().unwrap_or_default());
     text.field(2, "ReadOnly", source.read_only.unwrap_or(false));
-    csi_attributes(text, source.volume_attributes.as_ref());
+    write_csi_attributes(text, source.volume_attributes.as_ref());
 }
 
-pub(super) fn csi_attributes(text: &mut Text, attributes: Option<&std::collections::BTreeMap<String, String>>) {
+pub(super) fn write_csi_attributes(
+    text: &mut DescribeWriter,
+    attributes: Option<&std::collections::BTreeMap<String, String>>,
+) {
     let mut name = "VolumeAttributes:";
     for (key, value) in attributes.into_iter().flatten() {
         text.line(2, format_args!("{name}\t{key}={value}"));

@@ -1,9 +1,9 @@
-//! ReplicationControllers, StatefulSets and DaemonSets.
+//! `kubectl describe` for ReplicationControllers, StatefulSets and DaemonSets.
 
-use super::pod::controlled_by;
+use super::pod::write_controlled_by;
 use super::pod_template;
 use super::related::Related;
-use super::text::Text;
+use super::writer::DescribeWriter;
 use crate::date::rfc1123;
 use podlab_model::Meta;
 use podlab_model::apps::{DaemonSet, StatefulSet};
@@ -11,7 +11,11 @@ use podlab_model::core::{PersistentVolumeClaim, ReplicationController};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::selector::{format_labels, format_typed};
 
-pub(super) fn replication_controller(text: &mut Text, object: &ReplicationController, related: &Related<'_>) {
+pub(super) fn describe_replication_controller(
+    text: &mut DescribeWriter,
+    object: &ReplicationController,
+    related: &Related<'_>,
+) {
     let (meta, spec) = (&object.metadata, object.spec.clone().unwrap_or_default());
     let status = object.status.clone().unwrap_or_default();
     text.field(0, "Name", meta.name());
@@ -20,7 +24,7 @@ pub(super) fn replication_controller(text: &mut Text, object: &ReplicationContro
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
     text.field(0, "Replicas", format_args!("{} current / {} desired", status.replicas, spec.replicas.unwrap_or(0)));
-    pods_status(text, meta, related);
+    write_pods_status(text, meta, related);
     pod_template::describe(text, &spec.template.unwrap_or_default());
     let conditions = status.conditions.unwrap_or_default();
     if !conditions.is_empty() {
@@ -34,7 +38,7 @@ pub(super) fn replication_controller(text: &mut Text, object: &ReplicationContro
     }
 }
 
-pub(super) fn stateful_set(text: &mut Text, set: &StatefulSet, related: &Related<'_>) {
+pub(super) fn describe_stateful_set(text: &mut DescribeWriter, set: &StatefulSet, related: &Related<'_>) {
     let (meta, spec) = (&set.metadata, set.spec.clone().unwrap_or_default());
     text.field(0, "Name", meta.name());
     text.field(0, "Namespace", meta.namespace());
@@ -42,7 +46,7 @@ pub(super) fn stateful_set(text: &mut Text, set: &StatefulSet, related: &Related
     text.field(0, "Selector", format_typed(Some(&spec.selector)));
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
-    controlled_by(text, meta);
+    write_controlled_by(text, meta);
     let total = set.status.as_ref().map_or(0, |status| status.replicas);
     text.field(0, "Replicas", format_args!("{} desired | {total} total", spec.replicas.unwrap_or(0)));
     let strategy = spec.update_strategy.unwrap_or_default();
@@ -50,12 +54,12 @@ pub(super) fn stateful_set(text: &mut Text, set: &StatefulSet, related: &Related
     if let Some(partition) = strategy.rolling_update.and_then(|rolling| rolling.partition) {
         text.field(1, "Partition", partition);
     }
-    pods_status(text, meta, related);
+    write_pods_status(text, meta, related);
     pod_template::describe(text, &spec.template);
-    claims(text, spec.volume_claim_templates.as_deref().unwrap_or_default());
+    write_claim_templates(text, spec.volume_claim_templates.as_deref().unwrap_or_default());
 }
 
-fn claims(text: &mut Text, claims: &[PersistentVolumeClaim]) {
+fn write_claim_templates(text: &mut DescribeWriter, claims: &[PersistentVolumeClaim]) {
     if claims.is_empty() {
         return text.field(0, "Volume Claims", "<none>");
     }
@@ -73,7 +77,7 @@ fn claims(text: &mut Text, claims: &[PersistentVolumeClaim]) {
     }
 }
 
-pub(super) fn daemon_set(text: &mut Text, set: &DaemonSet, related: &Related<'_>) {
+pub(super) fn describe_daemon_set(text: &mut DescribeWriter, set: &DaemonSet, related: &Related<'_>) {
     let (meta, spec) = (&set.metadata, set.spec.clone().unwrap_or_default());
     let status = set.status.clone().unwrap_or_default();
     let nodes = spec.template.spec.as_ref().and_then(|spec| spec.node_selector.clone()).unwrap_or_default();
@@ -83,7 +87,7 @@ pub(super) fn daemon_set(text: &mut Text, set: &DaemonSet, related: &Related<'_>
     text.field(0, "Node-Selector", format_labels(&nodes));
     text.labels("Labels", meta.labels.as_ref());
     text.annotations("Annotations", meta.annotations.as_ref());
-    controlled_by(text, meta);
+    write_controlled_by(text, meta);
     // These lines have no tab upstream, and so end the columns.
     let mut count = |what: &str, count: i32| text.line(0, format_args!("{what}: {count}"));
     count("Desired Number of Nodes Scheduled", status.desired_number_scheduled);
@@ -91,12 +95,12 @@ pub(super) fn daemon_set(text: &mut Text, set: &DaemonSet, related: &Related<'_>
     count("Number of Nodes Scheduled with Up-to-date Pods", status.updated_number_scheduled.unwrap_or(0));
     count("Number of Nodes Scheduled with Available Pods", status.number_available.unwrap_or(0));
     count("Number of Nodes Misscheduled", status.number_misscheduled);
-    pods_status(text, meta, related);
+    write_pods_status(text, meta, related);
     pod_template::describe(text, &spec.template);
 }
 
 /// How many Pods of `owner` are in which phase.
-fn pods_status(text: &mut Text, owner: &ObjectMeta, related: &Related<'_>) {
+fn write_pods_status(text: &mut DescribeWriter, owner: &ObjectMeta, related: &Related<'_>) {
     let count = |phase: &str| related.pods_of(owner).filter(|pod| pod.phase() == phase).count();
     let (running, waiting) = (count("Running"), count("Pending"));
     let (succeeded, failed) = (count("Succeeded"), count("Failed"));

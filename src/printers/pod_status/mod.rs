@@ -1,4 +1,4 @@
-//! What a Pod is doing, in the one word of the STATUS column, and its counts of containers and restarts.
+//! The STATUS, READY and RESTARTS columns of a Pod.
 //!
 //! Source: `printPod` of `pkg/printers/internalversion/printers.go` (v1.36).
 
@@ -16,16 +16,14 @@ pub struct PodSummary {
     pub status: String,
     /// Containers that are ready, sidecars included.
     pub ready: usize,
-    /// Containers in all: ordinary ones and sidecars.
+    /// Regular containers plus sidecars.
     pub containers: usize,
-    /// How often containers were started again.
     pub restarts: i32,
-    /// When the last of them ended.
+    /// When the most recently restarted container last terminated.
     pub last_restart: Option<Time>,
 }
 
 impl PodSummary {
-    /// The summary of `pod`.
     #[must_use]
     pub fn of(pod: &Pod) -> Self {
         let init = pod.spec.init_containers.as_deref().unwrap_or_default();
@@ -56,7 +54,7 @@ impl PodSummary {
         }
     }
 
-    /// Reads the init containers, and says whether they are still at work.
+    /// Returns whether the Pod is still initializing.
     fn read_init_containers(&mut self, pod: &Pod) -> bool {
         let specs = pod.spec.init_containers.as_deref().unwrap_or_default();
         let statuses = pod.status.init_container_statuses.as_deref().unwrap_or_default();
@@ -74,7 +72,7 @@ impl PodSummary {
             }
             let waiting = state.and_then(|state| state.waiting.as_ref()?.reason.as_deref());
             self.status = match (terminated, waiting) {
-                (Some(terminated), _) => format!("Init:{}", ending(terminated)),
+                (Some(terminated), _) => format!("Init:{}", termination_reason(terminated)),
                 (None, Some(reason)) if !reason.is_empty() && reason != "PodInitializing" => format!("Init:{reason}"),
                 _ => format!("Init:{index}/{}", specs.len()),
             };
@@ -83,7 +81,7 @@ impl PodSummary {
         false
     }
 
-    /// Reads the ordinary containers; restarts of init containers that are over count no more.
+    /// Restarts are recounted here without those of finished init containers.
     fn read_containers(&mut self, pod: &Pod) {
         (self.restarts, self.last_restart) = (0, None);
         let specs = pod.spec.init_containers.as_deref().unwrap_or_default();
@@ -101,7 +99,7 @@ impl PodSummary {
             match (waiting, &state.terminated) {
                 (Some(reason), _) => self.status = reason,
                 (None, Some(terminated)) => {
-                    self.status = ending(terminated);
+                    self.status = termination_reason(terminated);
                     if terminated.exit_code != 0 {
                         failed = Some(self.status.clone());
                     }
@@ -133,12 +131,11 @@ impl PodSummary {
     }
 }
 
-/// Whether an init container goes on beside the ordinary ones.
 fn is_sidecar(container: &Container) -> bool {
     container.restart_policy.as_deref() == Some("Always")
 }
 
-/// The word before any container is looked at.
+/// The status before container states are considered.
 fn base_status(pod: &Pod) -> String {
     let gated = pod.condition("PodScheduled").and_then(|condition| condition.reason.as_deref());
     if gated == Some("SchedulingGated") {
@@ -149,7 +146,7 @@ fn base_status(pod: &Pod) -> String {
 }
 
 /// How a container ended: `Error`, `OOMKilled`, `Signal:9`, `ExitCode:3`.
-fn ending(terminated: &ContainerStateTerminated) -> String {
+fn termination_reason(terminated: &ContainerStateTerminated) -> String {
     match (terminated.reason.as_deref(), terminated.signal) {
         (Some(reason), _) if !reason.is_empty() => reason.to_owned(),
         (_, Some(signal)) if signal != 0 => format!("Signal:{signal}"),

@@ -1,4 +1,4 @@
-//! The order in which the STATUS column decides.
+//! Tests of the precedence rules of the STATUS column.
 
 use serde_json::{Value, json};
 
@@ -22,7 +22,7 @@ fn container(name: &str, ready: bool, state: Value) -> Value {
 }
 
 #[test]
-fn the_first_container_in_trouble_decides() {
+fn the_first_failing_container_sets_the_status() {
     let running = json!({"running": {}});
     let waiting = |reason: &str| json!({"waiting": {"reason": reason}});
     let ended = |reason: &str, code: i32| json!({"terminated": {"reason": reason, "exitCode": code}});
@@ -41,26 +41,26 @@ fn init_containers_come_first() {
         json!({"phase": "Pending", "initContainerStatuses": init,
         "containerStatuses": [container("a", false, json!({"waiting": {"reason": "PodInitializing"}}))]})
     };
-    let shown = |init: Value| summary(spec.clone(), status(init), json!({}));
-    let at_work = json!([container("i", false, json!({"running": {}}))]);
-    assert_eq!(shown(at_work), ("Init:0/2".into(), "0/2".into(), 0));
+    let summarize = |init: Value| summary(spec.clone(), status(init), json!({}));
+    let running = json!([container("i", false, json!({"running": {}}))]);
+    assert_eq!(summarize(running), ("Init:0/2".into(), "0/2".into(), 0));
     let failed = json!([container("i", false, json!({"terminated": {"exitCode": 1, "reason": "Error"}}))]);
-    assert_eq!(shown(failed).0, "Init:Error");
+    assert_eq!(summarize(failed).0, "Init:Error");
     let mut sidecar = container("s", true, json!({"running": {}}));
     sidecar["started"] = json!(true);
     let done = json!([container("i", true, json!({"terminated": {"exitCode": 0}})), sidecar]);
-    assert_eq!(shown(done), ("PodInitializing".into(), "1/2".into(), 0));
+    assert_eq!(summarize(done), ("PodInitializing".into(), "1/2".into(), 0));
 }
 
 #[test]
-fn deletion_and_gates_have_their_words() {
-    let leaving = json!({"deletionTimestamp": "2026-01-05T08:00:10Z"});
+fn deletion_and_scheduling_gates_set_the_status() {
+    let terminating = json!({"deletionTimestamp": "2026-01-05T08:00:10Z"});
     let spec = json!({"containers": [{"name": "a"}]});
-    let shown = |status: Value, meta: Value| summary(spec.clone(), status, meta).0;
-    assert_eq!(shown(json!({"phase": "Running"}), leaving.clone()), "Terminating");
-    assert_eq!(shown(json!({"phase": "Running", "reason": "NodeLost"}), leaving.clone()), "Unknown");
-    assert_eq!(shown(json!({"phase": "Succeeded"}), leaving), "Succeeded");
-    assert_eq!(shown(json!({"phase": "Failed", "reason": "Evicted"}), json!({})), "Evicted");
+    let summarize = |status: Value, meta: Value| summary(spec.clone(), status, meta).0;
+    assert_eq!(summarize(json!({"phase": "Running"}), terminating.clone()), "Terminating");
+    assert_eq!(summarize(json!({"phase": "Running", "reason": "NodeLost"}), terminating.clone()), "Unknown");
+    assert_eq!(summarize(json!({"phase": "Succeeded"}), terminating), "Succeeded");
+    assert_eq!(summarize(json!({"phase": "Failed", "reason": "Evicted"}), json!({})), "Evicted");
     let gated = json!([{"type": "PodScheduled", "status": "False", "reason": "SchedulingGated"}]);
-    assert_eq!(shown(json!({"phase": "Pending", "conditions": gated}), json!({})), "SchedulingGated");
+    assert_eq!(summarize(json!({"phase": "Pending", "conditions": gated}), json!({})), "SchedulingGated");
 }

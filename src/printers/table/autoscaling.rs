@@ -6,7 +6,6 @@ use podlab_model::autoscaling::{HorizontalPodAutoscaler, MetricSpec, MetricStatu
 use podlab_model::metav1::IntOrString;
 use podlab_model::policy::PodDisruptionBudget;
 
-/// What stands for a measurement that is not there.
 const UNKNOWN: &str = "<unknown>";
 /// How many targets are shown.
 const TARGETS_MAX: usize = 2;
@@ -21,12 +20,15 @@ pub(super) const AUTOSCALER_COLUMNS: &[Column] = &[
     column("Age"),
 ];
 
-pub(super) fn autoscaler(scaler: &HorizontalPodAutoscaler, now: SimTime) -> Vec<String> {
+pub(super) fn autoscaler_cells(scaler: &HorizontalPodAutoscaler, now: SimTime) -> Vec<String> {
     let (spec, status) = (&scaler.spec, scaler.status.clone().unwrap_or_default());
     vec![
         name(&scaler.metadata),
         format!("{}/{}", spec.scale_target_ref.kind, spec.scale_target_ref.name),
-        targets(spec.metrics.as_deref().unwrap_or_default(), status.current_metrics.as_deref().unwrap_or_default()),
+        format_targets(
+            spec.metrics.as_deref().unwrap_or_default(),
+            status.current_metrics.as_deref().unwrap_or_default(),
+        ),
         spec.min_replicas.map_or_else(|| UNSET.into(), |min| min.to_string()),
         spec.max_replicas.to_string(),
         status.current_replicas.unwrap_or(0).to_string(),
@@ -35,11 +37,11 @@ pub(super) fn autoscaler(scaler: &HorizontalPodAutoscaler, now: SimTime) -> Vec<
 }
 
 /// Source: `formatHPAMetrics`.
-fn targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
+fn format_targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
     if specs.is_empty() {
         return NONE.into();
     }
-    let all: Vec<String> = specs.iter().enumerate().map(|(index, spec)| target(spec, now.get(index))).collect();
+    let all: Vec<String> = specs.iter().enumerate().map(|(index, spec)| format_target(spec, now.get(index))).collect();
     let shown = all[..all.len().min(TARGETS_MAX)].join(", ");
     match all.len().saturating_sub(TARGETS_MAX) {
         0 => shown,
@@ -47,13 +49,15 @@ fn targets(specs: &[MetricSpec], now: &[MetricStatus]) -> String {
     }
 }
 
-fn target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
+fn format_target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
     let resource = |name: &str, target: &MetricTarget, now: Option<&MetricValueStatus>| match &target.average_value {
-        Some(wanted) => format!("{name}: {}/{}", average_value(now), wanted.0),
+        Some(desired) => format!("{name}: {}/{}", average_value(now), desired.0),
         None => {
-            let is = now.and_then(|now| now.average_utilization).map_or_else(|| UNKNOWN.into(), |is| format!("{is}%"));
-            let wanted = target.average_utilization.map_or_else(|| "<auto>".into(), |wanted| format!("{wanted}%"));
-            format!("{name}: {is}/{wanted}")
+            let actual = now
+                .and_then(|now| now.average_utilization)
+                .map_or_else(|| UNKNOWN.into(), |actual| format!("{actual}%"));
+            let desired = target.average_utilization.map_or_else(|| "<auto>".into(), |desired| format!("{desired}%"));
+            format!("{name}: {actual}/{desired}")
         }
     };
     if let Some(source) = &spec.resource {
@@ -66,7 +70,7 @@ fn target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
     }
     if let Some(source) = &spec.pods {
         let now = now.and_then(|now| now.pods.as_ref()).map(|now| &now.current);
-        return format!("{}/{}", average_value(now), amount(source.target.average_value.as_ref()));
+        return format!("{}/{}", average_value(now), quantity_or_zero(source.target.average_value.as_ref()));
     }
     let of_external = now.and_then(|now| now.external.as_ref()).map(|now| &now.current);
     let of_object = now.and_then(|now| now.object.as_ref()).map(|now| &now.current);
@@ -76,10 +80,10 @@ fn target(spec: &MetricSpec, now: Option<&MetricStatus>) -> String {
         _ => return "<unknown type>".into(),
     };
     match &target.average_value {
-        Some(wanted) => format!("{}/{} (avg)", average_value(now), wanted.0),
+        Some(desired) => format!("{}/{} (avg)", average_value(now), desired.0),
         None => {
-            let is = now.and_then(|now| now.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
-            format!("{is}/{}", amount(target.value.as_ref()))
+            let actual = now.and_then(|now| now.value.as_ref()).map_or(UNKNOWN, |value| value.0.as_str());
+            format!("{actual}/{}", quantity_or_zero(target.value.as_ref()))
         }
     }
 }
@@ -88,14 +92,14 @@ fn average_value(now: Option<&MetricValueStatus>) -> String {
     now.and_then(|now| now.average_value.as_ref()).map_or_else(|| UNKNOWN.into(), |value| value.0.clone())
 }
 
-fn amount(amount: Option<&podlab_model::metav1::WireQuantity>) -> String {
+fn quantity_or_zero(amount: Option<&podlab_model::metav1::WireQuantity>) -> String {
     amount.map_or_else(|| "0".into(), |amount| amount.0.clone())
 }
 
 pub(super) const BUDGET_COLUMNS: &[Column] =
     &[column("Name"), column("Min Available"), column("Max Unavailable"), column("Allowed Disruptions"), column("Age")];
 
-pub(super) fn budget(budget: &PodDisruptionBudget, now: SimTime) -> Vec<String> {
+pub(super) fn budget_cells(budget: &PodDisruptionBudget, now: SimTime) -> Vec<String> {
     let spec = budget.spec.clone().unwrap_or_default();
     let share = |share: Option<IntOrString>| match share {
         None => "N/A".to_owned(),

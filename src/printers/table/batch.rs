@@ -18,12 +18,12 @@ pub(super) const JOB_COLUMNS: &[Column] = &[
     wide("Selector"),
 ];
 
-pub(super) fn job(job: &Job, now: SimTime) -> Vec<String> {
+pub(super) fn job_cells(job: &Job, now: SimTime) -> Vec<String> {
     let spec = job.spec.clone().unwrap_or_default();
     let [containers, images] = containers_and_images(Some(&spec.template));
     vec![
         name(&job.metadata),
-        state(job).to_owned(),
+        job_status(job).to_owned(),
         completions(job),
         duration(job, now),
         age(&job.metadata, now),
@@ -33,16 +33,16 @@ pub(super) fn job(job: &Job, now: SimTime) -> Vec<String> {
     ]
 }
 
-fn state(job: &Job) -> &'static str {
+fn job_status(job: &Job) -> &'static str {
     let conditions = job.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
-    let holds = |type_: &str| conditions.iter().any(|one| one.type_ == type_ && one.status == "True");
+    let has_condition = |type_: &str| conditions.iter().any(|one| one.type_ == type_ && one.status == "True");
     match () {
-        () if holds("Complete") => "Complete",
-        () if holds("Failed") => "Failed",
+        () if has_condition("Complete") => "Complete",
+        () if has_condition("Failed") => "Failed",
         () if job.metadata.is_terminating() => "Terminating",
-        () if holds("Suspended") => "Suspended",
-        () if holds("FailureTarget") => "FailureTarget",
-        () if holds("SuccessCriteriaMet") => "SuccessCriteriaMet",
+        () if has_condition("Suspended") => "Suspended",
+        () if has_condition("FailureTarget") => "FailureTarget",
+        () if has_condition("SuccessCriteriaMet") => "SuccessCriteriaMet",
         () => "Running",
     }
 }
@@ -79,7 +79,7 @@ pub(super) const CRON_JOB_COLUMNS: &[Column] = &[
     wide("Selector"),
 ];
 
-pub(super) fn cron_job(job: &CronJob, now: SimTime) -> Vec<String> {
+pub(super) fn cron_job_cells(job: &CronJob, now: SimTime) -> Vec<String> {
     let status = job.status.clone().unwrap_or_default();
     let template = job.spec.job_template.spec.as_ref();
     let [containers, images] = containers_and_images(template.map(|spec| &spec.template));

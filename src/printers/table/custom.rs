@@ -1,4 +1,4 @@
-//! Rows of custom objects: what their definition asks for.
+//! Rows of custom resources, from the `additionalPrinterColumns` of their CRD.
 //!
 //! Source: `apiextensions-apiserver/pkg/registry/customresource/tableconvertor`; for PodMetrics, which are summed up over their
 //! containers, `pkg/api` of metrics-server.
@@ -9,15 +9,15 @@ use super::{date, name};
 use podlab_engine::SimTime;
 use podlab_model::CustomObject;
 use podlab_model::custom_kind::CellSource;
-use podlab_model::jsonpath::text_of;
+use podlab_model::jsonpath::format_value;
 use podlab_model::metav1::Time;
 use podlab_model::metrics::PodMetrics;
 
 pub(super) fn cells(object: &CustomObject, now: SimTime) -> Vec<String> {
-    if let Some(pod) = PodMetrics::of_custom(object) {
+    if let Some(pod) = PodMetrics::from_custom(object) {
         let usage = pod.total();
         let (cpu, memory) = (usage.cpu.to_string(), usage.memory.to_string());
-        return vec![name(&object.metadata), cpu, memory, pod.measured.window.to_string()];
+        return vec![name(&object.metadata), cpu, memory, pod.sample_window.window.to_string()];
     }
     let value = object.to_value();
     let sources = &object.kind.definition().cells;
@@ -30,7 +30,7 @@ fn cell(source: &CellSource, object: &Value, now: SimTime) -> String {
     let found = found.and_then(|results| results.into_iter().next()?.into_iter().next());
     let Some(value) = found.filter(|value| !value.is_null()) else { return String::new() };
     match (source.type_.as_str(), &value) {
-        ("string", _) => text_of(&value),
+        ("string", _) => format_value(&value),
         ("integer", Value::Number(number)) => number
             .as_i64()
             .map_or_else(|| format!("{:.0}", number.as_f64().unwrap_or(0.0).trunc()), |it| it.to_string()),

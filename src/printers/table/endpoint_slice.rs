@@ -1,6 +1,6 @@
 //! Rows of EndpointSlices.
 
-use super::{Column, UNSET, age, column, name, with_more};
+use super::{Column, UNSET, age, column, join_truncated, name};
 use podlab_engine::SimTime;
 use podlab_model::discovery::EndpointSlice;
 
@@ -18,8 +18,8 @@ pub(super) fn cells(slice: &EndpointSlice, now: SimTime) -> Vec<String> {
     vec![
         name(&slice.metadata),
         slice.address_type.clone(),
-        with_more(&ports, UNSET),
-        with_more(&addresses, UNSET),
+        join_truncated(&ports, UNSET),
+        join_truncated(&addresses, UNSET),
         age(&slice.metadata, now),
     ]
 }

@@ -29,9 +29,9 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
         // The newer API does not count a single occurrence.
         None => (last, event.count.filter(|&count| count != 0).unwrap_or(1)),
     };
-    let about = &event.involved_object;
-    let kind = about.kind.as_deref().unwrap_or_default().to_lowercase();
-    let object = match about.name.as_deref() {
+    let involved = &event.involved_object;
+    let kind = involved.kind.as_deref().unwrap_or_default().to_lowercase();
+    let object = match involved.name.as_deref() {
         Some(name) if !name.is_empty() => format!("{kind}/{name}"),
         _ => kind,
     };
@@ -40,7 +40,7 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
         event.type_.clone().unwrap_or_default(),
         event.reason.clone().unwrap_or_default(),
         object,
-        about.field_path.clone().unwrap_or_default(),
+        involved.field_path.clone().unwrap_or_default(),
         source(event),
         event.message.as_deref().unwrap_or_default().trim().to_owned(),
         first,
@@ -49,7 +49,7 @@ pub(super) fn cells(event: &Event, now: SimTime) -> Vec<String> {
     ]
 }
 
-/// `kubelet, node-1`: who reported it, from where.
+/// The reporting component and instance: `kubelet, node-1`.
 fn source(event: &Event) -> String {
     let source = event.source.clone().unwrap_or_default();
     let (component, instance) = match source.component.filter(|component| !component.is_empty()) {

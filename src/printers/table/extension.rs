@@ -1,4 +1,4 @@
-//! Rows of what extends the API: webhooks and policies of admission, API services, definitions of custom resources.
+//! Rows of admission webhooks and policies, APIServices and CustomResourceDefinitions.
 
 use super::{Column, UNSET, age, column, name};
 use podlab_engine::SimTime;
@@ -12,15 +12,15 @@ use podlab_model::selector::format_typed;
 
 pub(super) const WEBHOOK_COLUMNS: &[Column] = &[column("Name"), column("Webhooks"), column("Age")];
 
-pub(super) fn mutating_webhook(webhooks: &MutatingWebhookConfiguration, now: SimTime) -> Vec<String> {
-    counted(&webhooks.metadata, webhooks.webhooks.as_ref().map_or(0, Vec::len), now)
+pub(super) fn mutating_webhook_cells(webhooks: &MutatingWebhookConfiguration, now: SimTime) -> Vec<String> {
+    webhook_cells(&webhooks.metadata, webhooks.webhooks.as_ref().map_or(0, Vec::len), now)
 }
 
-pub(super) fn validating_webhook(webhooks: &ValidatingWebhookConfiguration, now: SimTime) -> Vec<String> {
-    counted(&webhooks.metadata, webhooks.webhooks.as_ref().map_or(0, Vec::len), now)
+pub(super) fn validating_webhook_cells(webhooks: &ValidatingWebhookConfiguration, now: SimTime) -> Vec<String> {
+    webhook_cells(&webhooks.metadata, webhooks.webhooks.as_ref().map_or(0, Vec::len), now)
 }
 
-fn counted(meta: &ObjectMeta, count: usize, now: SimTime) -> Vec<String> {
+fn webhook_cells(meta: &ObjectMeta, count: usize, now: SimTime) -> Vec<String> {
     vec![name(meta), count.to_string(), age(meta, now)]
 }
 
@@ -29,13 +29,13 @@ pub(super) const VALIDATING_POLICY_COLUMNS: &[Column] =
 pub(super) const MUTATING_POLICY_COLUMNS: &[Column] =
     &[column("Name"), column("Mutations"), column("ParamKind"), column("Age")];
 
-pub(super) fn validating_policy(policy: &ValidatingAdmissionPolicy, now: SimTime) -> Vec<String> {
+pub(super) fn validating_policy_cells(policy: &ValidatingAdmissionPolicy, now: SimTime) -> Vec<String> {
     let spec = policy.spec.clone().unwrap_or_default();
     let count = spec.validations.map_or(0, |all| all.len()).to_string();
     vec![name(&policy.metadata), count, param_kind(spec.param_kind.as_ref()), age(&policy.metadata, now)]
 }
 
-pub(super) fn mutating_policy(policy: &MutatingAdmissionPolicy, now: SimTime) -> Vec<String> {
+pub(super) fn mutating_policy_cells(policy: &MutatingAdmissionPolicy, now: SimTime) -> Vec<String> {
     let spec = policy.spec.clone().unwrap_or_default();
     let count = spec.mutations.map_or(0, |all| all.len()).to_string();
     vec![name(&policy.metadata), count, param_kind(spec.param_kind.as_ref()), age(&policy.metadata, now)]
@@ -54,13 +54,13 @@ fn param_kind(kind: Option<&ParamKind>) -> String {
 pub(super) const POLICY_BINDING_COLUMNS: &[Column] =
     &[column("Name"), column("PolicyName"), column("ParamRef"), column("Age")];
 
-pub(super) fn validating_binding(binding: &ValidatingAdmissionPolicyBinding, now: SimTime) -> Vec<String> {
+pub(super) fn validating_binding_cells(binding: &ValidatingAdmissionPolicyBinding, now: SimTime) -> Vec<String> {
     let spec = &binding.spec;
     let reference = param_ref(spec.param_ref.as_ref());
     vec![name(&binding.metadata), spec.policy_name.clone(), reference, age(&binding.metadata, now)]
 }
 
-pub(super) fn mutating_binding(binding: &MutatingAdmissionPolicyBinding, now: SimTime) -> Vec<String> {
+pub(super) fn mutating_binding_cells(binding: &MutatingAdmissionPolicyBinding, now: SimTime) -> Vec<String> {
     let spec = binding.spec.clone().unwrap_or_default();
     let reference = param_ref(spec.param_ref.as_ref());
     vec![name(&binding.metadata), spec.policy_name.unwrap_or_default(), reference, age(&binding.metadata, now)]
@@ -78,9 +78,9 @@ fn param_ref(reference: Option<&ParamRef>) -> String {
 pub(super) const API_SERVICE_COLUMNS: &[Column] =
     &[column("Name"), column("Service"), column("Available"), column("Age")];
 
-pub(super) fn api_service(service: &APIService, now: SimTime) -> Vec<String> {
+pub(super) fn api_service_cells(service: &APIService, now: SimTime) -> Vec<String> {
     let spec = service.spec.clone().unwrap_or_default();
-    let behind = spec.service.map_or_else(
+    let backend = spec.service.map_or_else(
         || "Local".into(),
         |service| format!("{}/{}", service.namespace.unwrap_or_default(), service.name.unwrap_or_default()),
     );
@@ -93,12 +93,12 @@ pub(super) fn api_service(service: &APIService, now: SimTime) -> Vec<String> {
             status => format!("{status} ({})", one.reason.clone().unwrap_or_default()),
         },
     );
-    vec![name(&service.metadata), behind, available, age(&service.metadata, now)]
+    vec![name(&service.metadata), backend, available, age(&service.metadata, now)]
 }
 
 pub(super) const CREATED_COLUMNS: &[Column] = &[column("Name"), column("Created At")];
 
-/// Rows of kinds that tell the instant instead of an age.
-pub(super) fn created(meta: &ObjectMeta) -> Vec<String> {
+/// For kinds that show the creation time instead of an age.
+pub(super) fn created_at_cells(meta: &ObjectMeta) -> Vec<String> {
     vec![name(meta), meta.creation_timestamp.as_ref().map(|at| at.0.to_string()).unwrap_or_default()]
 }

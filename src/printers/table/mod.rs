@@ -39,13 +39,11 @@ pub use node::roles as node_roles;
 pub use persistent_volume::access_modes;
 pub use requests::certificate_state;
 
-/// What stands in a cell that has nothing to say.
 const NONE: &str = "<none>";
-/// What stands in a cell whose field was never set.
 const UNSET: &str = "<unset>";
 
 /// Columns of kinds for which upstream has no printer of their own.
-const PLAIN_COLUMNS: &[Column] = &[column("Name"), column("Age")];
+const DEFAULT_COLUMNS: &[Column] = &[column("Name"), column("Age")];
 
 /// A column that is always there.
 const fn column(name: &'static str) -> Column {
@@ -90,11 +88,11 @@ pub fn columns(kind: Kind) -> &'static [Column] {
         Kind::HorizontalPodAutoscaler => autoscaling::AUTOSCALER_COLUMNS,
         Kind::PodDisruptionBudget => autoscaling::BUDGET_COLUMNS,
         Kind::Ingress => networking::INGRESS_COLUMNS,
-        Kind::IngressClass => networking::CLASS_COLUMNS,
+        Kind::IngressClass => networking::INGRESS_CLASS_COLUMNS,
         Kind::NetworkPolicy => networking::POLICY_COLUMNS,
         Kind::Endpoints => networking::ENDPOINTS_COLUMNS,
-        Kind::IPAddress => networking::ADDRESS_COLUMNS,
-        Kind::ServiceCIDR => networking::RANGE_COLUMNS,
+        Kind::IPAddress => networking::IP_ADDRESS_COLUMNS,
+        Kind::ServiceCIDR => networking::SERVICE_CIDR_COLUMNS,
         Kind::VolumeAttachment => storage::ATTACHMENT_COLUMNS,
         Kind::VolumeAttributesClass => storage::ATTRIBUTES_COLUMNS,
         Kind::CSINode => storage::NODE_COLUMNS,
@@ -108,14 +106,14 @@ pub fn columns(kind: Kind) -> &'static [Column] {
         Kind::ValidatingAdmissionPolicyBinding => extension::POLICY_BINDING_COLUMNS,
         Kind::MutatingAdmissionPolicyBinding => extension::POLICY_BINDING_COLUMNS,
         Kind::APIService => extension::API_SERVICE_COLUMNS,
-        Kind::CertificateSigningRequest => requests::CERTIFICATE_COLUMNS,
-        Kind::FlowSchema => requests::FLOW_COLUMNS,
-        Kind::PriorityLevelConfiguration => requests::LEVEL_COLUMNS,
+        Kind::CertificateSigningRequest => requests::CSR_COLUMNS,
+        Kind::FlowSchema => requests::FLOW_SCHEMA_COLUMNS,
+        Kind::PriorityLevelConfiguration => requests::PRIORITY_LEVEL_COLUMNS,
         Kind::ResourceClaim => requests::CLAIM_COLUMNS,
         Kind::ResourceSlice => requests::SLICE_COLUMNS,
         Kind::LimitRange | Kind::CustomResourceDefinition => extension::CREATED_COLUMNS,
         Kind::Custom(custom) => &custom.definition().columns,
-        _ => PLAIN_COLUMNS,
+        _ => DEFAULT_COLUMNS,
     }
 }
 
@@ -148,41 +146,41 @@ pub fn cells(object: &Object, now: SimTime) -> Vec<String> {
         Object::ClusterRoleBinding(object) => {
             rbac::binding_cells(&object.metadata, &object.role_ref, object.subjects.as_deref(), now)
         }
-        Object::ReplicationController(object) => workloads::replication_controller(object, now),
-        Object::StatefulSet(object) => workloads::stateful_set(object, now),
-        Object::DaemonSet(object) => workloads::daemon_set(object, now),
-        Object::ControllerRevision(object) => workloads::revision(object, now),
-        Object::PodTemplate(object) => workloads::pod_template(object),
-        Object::Job(object) => batch::job(object, now),
-        Object::CronJob(object) => batch::cron_job(object, now),
-        Object::HorizontalPodAutoscaler(object) => autoscaling::autoscaler(object, now),
-        Object::PodDisruptionBudget(object) => autoscaling::budget(object, now),
-        Object::Ingress(object) => networking::ingress(object, now),
-        Object::IngressClass(object) => networking::class(object, now),
-        Object::NetworkPolicy(object) => networking::policy(object, now),
-        Object::Endpoints(object) => networking::endpoints(object, now),
-        Object::IPAddress(object) => networking::address(object, now),
-        Object::ServiceCIDR(object) => networking::range(object, now),
-        Object::VolumeAttachment(object) => storage::attachment(object, now),
-        Object::VolumeAttributesClass(object) => storage::attributes(object, now),
-        Object::CSINode(object) => storage::node(object, now),
-        Object::CSIDriver(object) => storage::driver(object, now),
-        Object::CSIStorageCapacity(object) => storage::capacity(object),
-        Object::RuntimeClass(object) => storage::runtime(object, now),
-        Object::MutatingWebhookConfiguration(object) => extension::mutating_webhook(object, now),
-        Object::ValidatingWebhookConfiguration(object) => extension::validating_webhook(object, now),
-        Object::ValidatingAdmissionPolicy(object) => extension::validating_policy(object, now),
-        Object::MutatingAdmissionPolicy(object) => extension::mutating_policy(object, now),
-        Object::ValidatingAdmissionPolicyBinding(object) => extension::validating_binding(object, now),
-        Object::MutatingAdmissionPolicyBinding(object) => extension::mutating_binding(object, now),
-        Object::APIService(object) => extension::api_service(object, now),
-        Object::CertificateSigningRequest(object) => requests::certificate(object, now),
-        Object::FlowSchema(object) => requests::flow(object, now),
-        Object::PriorityLevelConfiguration(object) => requests::level(object, now),
-        Object::ResourceClaim(object) => requests::claim(object, now),
-        Object::ResourceSlice(object) => requests::slice(object, now),
-        Object::LimitRange(object) => extension::created(&object.metadata),
-        Object::CustomResourceDefinition(object) => extension::created(&object.metadata),
+        Object::ReplicationController(object) => workloads::replication_controller_cells(object, now),
+        Object::StatefulSet(object) => workloads::stateful_set_cells(object, now),
+        Object::DaemonSet(object) => workloads::daemon_set_cells(object, now),
+        Object::ControllerRevision(object) => workloads::revision_cells(object, now),
+        Object::PodTemplate(object) => workloads::pod_template_cells(object),
+        Object::Job(object) => batch::job_cells(object, now),
+        Object::CronJob(object) => batch::cron_job_cells(object, now),
+        Object::HorizontalPodAutoscaler(object) => autoscaling::autoscaler_cells(object, now),
+        Object::PodDisruptionBudget(object) => autoscaling::budget_cells(object, now),
+        Object::Ingress(object) => networking::ingress_cells(object, now),
+        Object::IngressClass(object) => networking::ingress_class_cells(object, now),
+        Object::NetworkPolicy(object) => networking::network_policy_cells(object, now),
+        Object::Endpoints(object) => networking::endpoints_cells(object, now),
+        Object::IPAddress(object) => networking::ip_address_cells(object, now),
+        Object::ServiceCIDR(object) => networking::service_cidr_cells(object, now),
+        Object::VolumeAttachment(object) => storage::attachment_cells(object, now),
+        Object::VolumeAttributesClass(object) => storage::attributes_class_cells(object, now),
+        Object::CSINode(object) => storage::csi_node_cells(object, now),
+        Object::CSIDriver(object) => storage::csi_driver_cells(object, now),
+        Object::CSIStorageCapacity(object) => storage::capacity_cells(object),
+        Object::RuntimeClass(object) => storage::runtime_class_cells(object, now),
+        Object::MutatingWebhookConfiguration(object) => extension::mutating_webhook_cells(object, now),
+        Object::ValidatingWebhookConfiguration(object) => extension::validating_webhook_cells(object, now),
+        Object::ValidatingAdmissionPolicy(object) => extension::validating_policy_cells(object, now),
+        Object::MutatingAdmissionPolicy(object) => extension::mutating_policy_cells(object, now),
+        Object::ValidatingAdmissionPolicyBinding(object) => extension::validating_binding_cells(object, now),
+        Object::MutatingAdmissionPolicyBinding(object) => extension::mutating_binding_cells(object, now),
+        Object::APIService(object) => extension::api_service_cells(object, now),
+        Object::CertificateSigningRequest(object) => requests::csr_cells(object, now),
+        Object::FlowSchema(object) => requests::flow_schema_cells(object, now),
+        Object::PriorityLevelConfiguration(object) => requests::priority_level_cells(object, now),
+        Object::ResourceClaim(object) => requests::resource_claim_cells(object, now),
+        Object::ResourceSlice(object) => requests::resource_slice_cells(object, now),
+        Object::LimitRange(object) => extension::created_at_cells(&object.metadata),
+        Object::CustomResourceDefinition(object) => extension::created_at_cells(&object.metadata),
         Object::Custom(object) => custom::cells(object, now),
         other => vec![name(other.meta()), age(other.meta(), now)],
     }
@@ -198,7 +196,7 @@ fn name(meta: &podlab_model::metav1::ObjectMeta) -> String {
     meta.name().to_owned()
 }
 
-/// A text, or what stands for an absent one.
+/// `text`, or `absent` if it is missing or empty.
 fn text_or(text: Option<&str>, absent: &str) -> String {
     text.filter(|text| !text.is_empty()).unwrap_or(absent).to_owned()
 }
@@ -213,7 +211,7 @@ fn containers_and_images(template: Option<&core::PodTemplateSpec>) -> [String; 2
 }
 
 /// At most three of `list`, and how many more there are.
-fn with_more(list: &[String], absent: &str) -> String {
+fn join_truncated(list: &[String], absent: &str) -> String {
     const SHOWN_MAX: usize = 3;
     if list.is_empty() {
         return absent.to_owned();

@@ -1,6 +1,6 @@
-//! Rows of Ingresses and their classes, NetworkPolicies, Endpoints, addresses and their ranges.
+//! Rows of Ingresses, IngressClasses, NetworkPolicies, Endpoints, IPAddresses and ServiceCIDRs.
 
-use super::{Column, NONE, age, column, name, text_or, with_more};
+use super::{Column, NONE, age, column, join_truncated, name, text_or};
 use podlab_engine::SimTime;
 use podlab_model::core::Endpoints;
 use podlab_model::networking::{IPAddress, Ingress, IngressClass, NetworkPolicy, ServiceCIDR};
@@ -12,7 +12,7 @@ const BALANCER_WIDTH: usize = 16;
 pub(super) const INGRESS_COLUMNS: &[Column] =
     &[column("Name"), column("Class"), column("Hosts"), column("Address"), column("Ports"), column("Age")];
 
-pub(super) fn ingress(ingress: &Ingress, now: SimTime) -> Vec<String> {
+pub(super) fn ingress_cells(ingress: &Ingress, now: SimTime) -> Vec<String> {
     let spec = ingress.spec.clone().unwrap_or_default();
     let hosts: Vec<String> =
         spec.rules.iter().flatten().filter_map(|rule| rule.host.clone().filter(|host| !host.is_empty())).collect();
@@ -20,14 +20,14 @@ pub(super) fn ingress(ingress: &Ingress, now: SimTime) -> Vec<String> {
     vec![
         name(&ingress.metadata),
         text_or(spec.ingress_class_name.as_deref(), NONE),
-        with_more(&hosts, "*"),
-        balancer(ingress),
+        join_truncated(&hosts, "*"),
+        load_balancer_addresses(ingress),
         if has_tls { "80, 443" } else { "80" }.to_owned(),
         age(&ingress.metadata, now),
     ]
 }
 
-fn balancer(ingress: &Ingress) -> String {
+fn load_balancer_addresses(ingress: &Ingress) -> String {
     let status = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let points = status.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
     let list: Vec<&str> = points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
@@ -38,10 +38,10 @@ fn balancer(ingress: &Ingress) -> String {
     }
 }
 
-pub(super) const CLASS_COLUMNS: &[Column] =
+pub(super) const INGRESS_CLASS_COLUMNS: &[Column] =
     &[column("Name"), column("Controller"), column("Parameters"), column("Age")];
 
-pub(super) fn class(class: &IngressClass, now: SimTime) -> Vec<String> {
+pub(super) fn ingress_class_cells(class: &IngressClass, now: SimTime) -> Vec<String> {
     let spec = class.spec.clone().unwrap_or_default();
     let parameters = spec.parameters.map(|parameters| {
         let kind = parameters.api_group.map_or_else(String::new, |group| format!(".{group}"));
@@ -57,14 +57,14 @@ pub(super) fn class(class: &IngressClass, now: SimTime) -> Vec<String> {
 
 pub(super) const POLICY_COLUMNS: &[Column] = &[column("Name"), column("Pod-Selector"), column("Age")];
 
-pub(super) fn policy(policy: &NetworkPolicy, now: SimTime) -> Vec<String> {
+pub(super) fn network_policy_cells(policy: &NetworkPolicy, now: SimTime) -> Vec<String> {
     let selector = policy.spec.as_ref().and_then(|spec| spec.pod_selector.as_ref());
     vec![name(&policy.metadata), format_typed(selector), age(&policy.metadata, now)]
 }
 
 pub(super) const ENDPOINTS_COLUMNS: &[Column] = &[column("Name"), column("Endpoints"), column("Age")];
 
-pub(super) fn endpoints(endpoints: &Endpoints, now: SimTime) -> Vec<String> {
+pub(super) fn endpoints_cells(endpoints: &Endpoints, now: SimTime) -> Vec<String> {
     let mut list = Vec::new();
     for subset in endpoints.subsets.iter().flatten() {
         let addresses = || subset.addresses.iter().flatten().map(|address| &address.ip);
@@ -80,12 +80,12 @@ pub(super) fn endpoints(endpoints: &Endpoints, now: SimTime) -> Vec<String> {
             }
         }
     }
-    vec![name(&endpoints.metadata), with_more(&list, NONE), age(&endpoints.metadata, now)]
+    vec![name(&endpoints.metadata), join_truncated(&list, NONE), age(&endpoints.metadata, now)]
 }
 
-pub(super) const ADDRESS_COLUMNS: &[Column] = &[column("Name"), column("ParentRef"), column("Age")];
+pub(super) const IP_ADDRESS_COLUMNS: &[Column] = &[column("Name"), column("ParentRef"), column("Age")];
 
-pub(super) fn address(address: &IPAddress, now: SimTime) -> Vec<String> {
+pub(super) fn ip_address_cells(address: &IPAddress, now: SimTime) -> Vec<String> {
     let parent = &address.spec.parent_ref;
     let parts = [parent.group.as_deref().unwrap_or_default(), &parent.resource];
     let parts = parts.into_iter().chain([parent.namespace.as_deref().unwrap_or_default(), &parent.name]);
@@ -93,9 +93,9 @@ pub(super) fn address(address: &IPAddress, now: SimTime) -> Vec<String> {
     vec![name(&address.metadata), parts.join("/"), age(&address.metadata, now)]
 }
 
-pub(super) const RANGE_COLUMNS: &[Column] = &[column("Name"), column("CIDRs"), column("Age")];
+pub(super) const SERVICE_CIDR_COLUMNS: &[Column] = &[column("Name"), column("CIDRs"), column("Age")];
 
-pub(super) fn range(range: &ServiceCIDR, now: SimTime) -> Vec<String> {
+pub(super) fn service_cidr_cells(range: &ServiceCIDR, now: SimTime) -> Vec<String> {
     let cidrs = range.spec.as_ref().and_then(|spec| spec.cidrs.clone()).unwrap_or_default();
     vec![name(&range.metadata), cidrs.join(","), age(&range.metadata, now)]
 }

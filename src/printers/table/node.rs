@@ -21,11 +21,11 @@ pub(super) const COLUMNS: &[Column] = &[
     wide("Container-Runtime"),
 ];
 
-/// Labels whose key begins so name a role of the node.
+/// The rest of the label key is the role.
 const ROLE_PREFIX: &str = "node-role.kubernetes.io/";
 /// The older label whose value names a role.
 const ROLE_LABEL: &str = "kubernetes.io/role";
-/// What stands where the kubelet has not reported yet.
+/// Shown until the kubelet has reported.
 const UNKNOWN: &str = "<unknown>";
 
 pub(super) fn cells(node: &Node, now: SimTime) -> Vec<String> {
@@ -66,7 +66,6 @@ fn address(node: &Node, type_: &str) -> String {
     found.map_or_else(|| NONE.into(), |address| address.address.clone())
 }
 
-/// The role that a label gives, if it gives one.
 fn role_of<'a>((key, value): (&'a str, &'a str)) -> Option<&'a str> {
     match key.strip_prefix(ROLE_PREFIX) {
         Some("") => None,

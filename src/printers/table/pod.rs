@@ -38,8 +38,8 @@ fn readiness_gates(pod: &Pod) -> String {
     if gates.is_empty() {
         return NONE.into();
     }
-    let open = |gate: &&podlab_model::core::PodReadinessGate| {
+    let is_true = |gate: &&podlab_model::core::PodReadinessGate| {
         pod.condition(&gate.condition_type).is_some_and(|condition| condition.status == "True")
     };
-    format!("{}/{}", gates.iter().filter(open).count(), gates.len())
+    format!("{}/{}", gates.iter().filter(is_true).count(), gates.len())
 }

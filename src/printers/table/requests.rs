@@ -1,4 +1,4 @@
-//! Rows of requests for certificates, of flow schemas and priority levels, and of claims on devices.
+//! Rows of CertificateSigningRequests, FlowSchemas, PriorityLevelConfigurations, ResourceClaims and ResourceSlices.
 
 use super::{Column, NONE, age, column, name, text_or};
 use podlab_engine::SimTime;
@@ -8,7 +8,7 @@ use podlab_model::certificates::CertificateSigningRequest;
 use podlab_model::flowcontrol::{FlowSchema, PriorityLevelConfiguration};
 use podlab_model::resource::{ResourceClaim, ResourceSlice};
 
-pub(super) const CERTIFICATE_COLUMNS: &[Column] = &[
+pub(super) const CSR_COLUMNS: &[Column] = &[
     column("Name"),
     column("Age"),
     column("SignerName"),
@@ -17,7 +17,7 @@ pub(super) const CERTIFICATE_COLUMNS: &[Column] = &[
     column("Condition"),
 ];
 
-pub(super) fn certificate(request: &CertificateSigningRequest, now: SimTime) -> Vec<String> {
+pub(super) fn csr_cells(request: &CertificateSigningRequest, now: SimTime) -> Vec<String> {
     let spec = &request.spec;
     let duration = spec.expiration_seconds.map(|seconds| human_seconds(seconds.into()));
     vec![
@@ -51,7 +51,7 @@ pub fn certificate_state(request: &CertificateSigningRequest) -> String {
     state
 }
 
-pub(super) const FLOW_COLUMNS: &[Column] = &[
+pub(super) const FLOW_SCHEMA_COLUMNS: &[Column] = &[
     column("Name"),
     column("PriorityLevel"),
     column("MatchingPrecedence"),
@@ -60,7 +60,7 @@ pub(super) const FLOW_COLUMNS: &[Column] = &[
     column("MissingPL"),
 ];
 
-pub(super) fn flow(schema: &FlowSchema, now: SimTime) -> Vec<String> {
+pub(super) fn flow_schema_cells(schema: &FlowSchema, now: SimTime) -> Vec<String> {
     let spec = schema.spec.clone().unwrap_or_default();
     let conditions = schema.status.as_ref().and_then(|status| status.conditions.as_deref()).unwrap_or_default();
     let dangling = conditions.iter().find(|one| one.type_.as_deref() == Some("Dangling"));
@@ -74,7 +74,7 @@ pub(super) fn flow(schema: &FlowSchema, now: SimTime) -> Vec<String> {
     ]
 }
 
-pub(super) const LEVEL_COLUMNS: &[Column] = &[
+pub(super) const PRIORITY_LEVEL_COLUMNS: &[Column] = &[
     column("Name"),
     column("Type"),
     column("NominalConcurrencyShares"),
@@ -84,7 +84,7 @@ pub(super) const LEVEL_COLUMNS: &[Column] = &[
     column("Age"),
 ];
 
-pub(super) fn level(level: &PriorityLevelConfiguration, now: SimTime) -> Vec<String> {
+pub(super) fn priority_level_cells(level: &PriorityLevelConfiguration, now: SimTime) -> Vec<String> {
     let spec = level.spec.clone().unwrap_or_default();
     let number = |number: Option<i32>| number.map_or_else(|| NONE.into(), |number| number.to_string());
     let limited = spec.limited.unwrap_or_default();
@@ -103,7 +103,7 @@ pub(super) fn level(level: &PriorityLevelConfiguration, now: SimTime) -> Vec<Str
 
 pub(super) const CLAIM_COLUMNS: &[Column] = &[column("Name"), column("State"), column("Age")];
 
-pub(super) fn claim(claim: &ResourceClaim, now: SimTime) -> Vec<String> {
+pub(super) fn resource_claim_cells(claim: &ResourceClaim, now: SimTime) -> Vec<String> {
     let status = claim.status.clone().unwrap_or_default();
     let mut states = Vec::new();
     if claim.metadata.is_terminating() {
@@ -121,7 +121,7 @@ pub(super) fn claim(claim: &ResourceClaim, now: SimTime) -> Vec<String> {
 pub(super) const SLICE_COLUMNS: &[Column] =
     &[column("Name"), column("Node"), column("Driver"), column("Pool"), column("Age")];
 
-pub(super) fn slice(slice: &ResourceSlice, now: SimTime) -> Vec<String> {
+pub(super) fn resource_slice_cells(slice: &ResourceSlice, now: SimTime) -> Vec<String> {
     let spec = &slice.spec;
     vec![
         name(&slice.metadata),

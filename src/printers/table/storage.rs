@@ -1,5 +1,4 @@
-//! Rows of attachments, of classes of volume attributes, and of what storage drivers tell of themselves; and of runtime
-//! classes.
+//! Rows of VolumeAttachments, VolumeAttributesClasses, CSINodes, CSIDrivers, CSIStorageCapacities and RuntimeClasses.
 
 use super::{Column, UNSET, age, column, name};
 use podlab_engine::SimTime;
@@ -9,7 +8,7 @@ use podlab_model::storage::{CSIDriver, CSINode, CSIStorageCapacity, VolumeAttach
 pub(super) const ATTACHMENT_COLUMNS: &[Column] =
     &[column("Name"), column("Attacher"), column("PV"), column("Node"), column("Attached"), column("Age")];
 
-pub(super) fn attachment(attachment: &VolumeAttachment, now: SimTime) -> Vec<String> {
+pub(super) fn attachment_cells(attachment: &VolumeAttachment, now: SimTime) -> Vec<String> {
     let spec = &attachment.spec;
     let is_attached = attachment.status.as_ref().is_some_and(|status| status.attached);
     vec![
@@ -24,13 +23,13 @@ pub(super) fn attachment(attachment: &VolumeAttachment, now: SimTime) -> Vec<Str
 
 pub(super) const ATTRIBUTES_COLUMNS: &[Column] = &[column("Name"), column("DriverName"), column("Age")];
 
-pub(super) fn attributes(class: &VolumeAttributesClass, now: SimTime) -> Vec<String> {
+pub(super) fn attributes_class_cells(class: &VolumeAttributesClass, now: SimTime) -> Vec<String> {
     vec![name(&class.metadata), class.driver_name.clone(), age(&class.metadata, now)]
 }
 
 pub(super) const NODE_COLUMNS: &[Column] = &[column("Name"), column("Drivers"), column("Age")];
 
-pub(super) fn node(node: &CSINode, now: SimTime) -> Vec<String> {
+pub(super) fn csi_node_cells(node: &CSINode, now: SimTime) -> Vec<String> {
     vec![name(&node.metadata), node.spec.drivers.len().to_string(), age(&node.metadata, now)]
 }
 
@@ -45,7 +44,7 @@ pub(super) const DRIVER_COLUMNS: &[Column] = &[
     column("Age"),
 ];
 
-pub(super) fn driver(driver: &CSIDriver, now: SimTime) -> Vec<String> {
+pub(super) fn csi_driver_cells(driver: &CSIDriver, now: SimTime) -> Vec<String> {
     let spec = &driver.spec;
     let audiences = spec
         .token_requests
@@ -66,13 +65,13 @@ pub(super) fn driver(driver: &CSIDriver, now: SimTime) -> Vec<String> {
 
 pub(super) const CAPACITY_COLUMNS: &[Column] = &[column("Name"), column("StorageClassName"), column("Capacity")];
 
-pub(super) fn capacity(capacity: &CSIStorageCapacity) -> Vec<String> {
+pub(super) fn capacity_cells(capacity: &CSIStorageCapacity) -> Vec<String> {
     let amount = capacity.capacity.as_ref().map_or(UNSET, |amount| amount.0.as_str());
     vec![name(&capacity.metadata), capacity.storage_class_name.clone(), amount.to_owned()]
 }
 
 pub(super) const RUNTIME_COLUMNS: &[Column] = &[column("Name"), column("Handler"), column("Age")];
 
-pub(super) fn runtime(class: &RuntimeClass, now: SimTime) -> Vec<String> {
+pub(super) fn runtime_class_cells(class: &RuntimeClass, now: SimTime) -> Vec<String> {
     vec![name(&class.metadata), class.handler.clone(), age(&class.metadata, now)]
 }

@@ -14,12 +14,11 @@ pub(super) const COLUMNS: &[Column] = &[
     column("Age"),
 ];
 
-/// The annotation of the class that claims without one get.
-const IS_DEFAULT: &str = "storageclass.kubernetes.io/is-default-class";
+const DEFAULT_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 
 pub(super) fn cells(class: &StorageClass, now: SimTime) -> Vec<String> {
     let name = class.metadata.name();
-    let is_default = class.metadata.annotation(IS_DEFAULT) == Some("true");
+    let is_default = class.metadata.annotation(DEFAULT_CLASS_ANNOTATION) == Some("true");
     vec![
         if is_default { format!("{name} (default)") } else { name.to_owned() },
         class.provisioner.clone(),

@@ -1,5 +1,4 @@
-//! Rows of the workloads that are not Deployments: ReplicationControllers, StatefulSets, DaemonSets, their revisions, and
-//! Pod templates.
+//! Rows of ReplicationControllers, StatefulSets, DaemonSets, ControllerRevisions and PodTemplates.
 
 use super::{Column, NONE, age, column, containers_and_images, name, wide};
 use podlab_engine::SimTime;
@@ -19,7 +18,7 @@ pub(super) const REPLICATION_CONTROLLER_COLUMNS: &[Column] = &[
     wide("Selector"),
 ];
 
-pub(super) fn replication_controller(object: &ReplicationController, now: SimTime) -> Vec<String> {
+pub(super) fn replication_controller_cells(object: &ReplicationController, now: SimTime) -> Vec<String> {
     let spec = object.spec.clone().unwrap_or_default();
     let status = object.status.clone().unwrap_or_default();
     let [containers, images] = containers_and_images(spec.template.as_ref());
@@ -38,7 +37,7 @@ pub(super) fn replication_controller(object: &ReplicationController, now: SimTim
 pub(super) const STATEFUL_SET_COLUMNS: &[Column] =
     &[column("Name"), column("Ready"), column("Age"), wide("Containers"), wide("Images")];
 
-pub(super) fn stateful_set(set: &StatefulSet, now: SimTime) -> Vec<String> {
+pub(super) fn stateful_set_cells(set: &StatefulSet, now: SimTime) -> Vec<String> {
     let spec = set.spec.as_ref();
     let ready = set.status.as_ref().and_then(|status| status.ready_replicas).unwrap_or(0);
     let [containers, images] = containers_and_images(spec.map(|spec| &spec.template));
@@ -65,7 +64,7 @@ pub(super) const DAEMON_SET_COLUMNS: &[Column] = &[
     wide("Selector"),
 ];
 
-pub(super) fn daemon_set(set: &DaemonSet, now: SimTime) -> Vec<String> {
+pub(super) fn daemon_set_cells(set: &DaemonSet, now: SimTime) -> Vec<String> {
     let spec = set.spec.clone().unwrap_or_default();
     let status = set.status.clone().unwrap_or_default();
     let [containers, images] = containers_and_images(Some(&spec.template));
@@ -88,7 +87,7 @@ pub(super) fn daemon_set(set: &DaemonSet, now: SimTime) -> Vec<String> {
 pub(super) const REVISION_COLUMNS: &[Column] =
     &[column("Name"), column("Controller"), column("Revision"), column("Age")];
 
-pub(super) fn revision(revision: &ControllerRevision, now: SimTime) -> Vec<String> {
+pub(super) fn revision_cells(revision: &ControllerRevision, now: SimTime) -> Vec<String> {
     let owner = revision.metadata.controller().map(|owner| {
         let kind = owner.kind.to_lowercase();
         match owner.api_version.split_once('/') {
@@ -107,7 +106,7 @@ pub(super) fn revision(revision: &ControllerRevision, now: SimTime) -> Vec<Strin
 pub(super) const POD_TEMPLATE_COLUMNS: &[Column] =
     &[column("Name"), column("Containers"), column("Images"), column("Pod Labels")];
 
-pub(super) fn pod_template(object: &PodTemplate) -> Vec<String> {
+pub(super) fn pod_template_cells(object: &PodTemplate) -> Vec<String> {
     let [containers, images] = containers_and_images(object.template.as_ref());
     let meta = object.template.as_ref().and_then(|template| template.metadata.as_ref());
     let labels = meta.and_then(|meta| meta.labels.clone()).unwrap_or_default();

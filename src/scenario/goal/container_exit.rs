@@ -53,14 +53,14 @@ impl ContainerExit {
             ("namespace", text(&*self.namespace)),
             ("pod", text(&*self.pod)),
             ("container", text(&*self.container)),
-            ("labels", Box::new(Map::of(labels)) as Any),
+            ("labels", Box::new(Map::new(labels)) as Any),
             ("code", number(i64::from(self.code))),
             ("reason", text(&*self.reason)),
             ("deleted", flag(self.deletion_requested_at.is_some())),
             ("seconds", seconds),
             ("at", count(self.at.since(arrived_at).as_secs())),
         ];
-        Box::new(Map::of(fields.map(|(name, value)| (name.to_owned(), value))))
+        Box::new(Map::new(fields.map(|(name, value)| (name.to_owned(), value))))
     }
 }
 

@@ -7,7 +7,7 @@ use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Meta, Object, Pod, Quantity, apps};
 use podlab_printers::pod_status::PodSummary;
 
-use podlab_model::cel::value::{Any, Map, count, entries_of, flag, number, of_json, text};
+use podlab_model::cel::value::{Any, Map, count, entries_of, flag, from_json, number, text};
 
 /// Fields that every object has in goals, in addition to its JSON.
 const COMMON: &[&str] =
@@ -50,7 +50,7 @@ pub(super) fn object_value(object: &Object) -> Map {
     let meta = object.meta();
     let json = object.to_value();
     let member =
-        |name: &str| json["metadata"].get(name).map_or_else(|| of_json(&Json::Object(Default::default())), of_json);
+        |name: &str| json["metadata"].get(name).map_or_else(|| from_json(&Json::Object(Default::default())), from_json);
     let mut entries = entries_of(&json);
     let mut add = |name: &str, value: Any| entries.push((name.to_owned(), value));
     add("name", text(meta.name()));
@@ -71,7 +71,7 @@ pub(super) fn object_value(object: &Object) -> Map {
         Object::Event(event) => add_event(event, &mut add),
         _ => {}
     }
-    Map::of(entries)
+    Map::new(entries)
 }
 
 fn add_pod(pod: &Pod, add: &mut impl FnMut(&str, Any)) {
@@ -91,7 +91,7 @@ fn add_pod(pod: &Pod, add: &mut impl FnMut(&str, Any)) {
     for name in ["cpu", "memory"] {
         sums.entry(name.to_owned()).or_default();
     }
-    add("requests", Box::new(Map::of(sums.into_iter().map(|(name, sum)| (name, number(sum))))));
+    add("requests", Box::new(Map::new(sums.into_iter().map(|(name, sum)| (name, number(sum))))));
 }
 
 fn add_node(node: &Node, add: &mut impl FnMut(&str, Any)) {
@@ -151,7 +151,7 @@ fn add_event(event: &Event, add: &mut impl FnMut(&str, Any)) {
 
 fn amounts(amounts: Option<&std::collections::BTreeMap<String, WireQuantity>>) -> Any {
     let entries = amounts.into_iter().flatten().map(|(name, amount)| (name.clone(), number(milli(amount))));
-    Box::new(Map::of(entries))
+    Box::new(Map::new(entries))
 }
 
 fn milli(amount: &WireQuantity) -> i64 {

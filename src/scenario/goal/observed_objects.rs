@@ -63,18 +63,18 @@ impl ObservedObjects {
             let range = storage_key::range(kind, "");
             self.objects.insert(kind, BTreeMap::new());
             self.changed.insert(kind, revision);
-            for object in store.iter(&range).filter_map(|entry| Stored::of(entry)) {
+            for object in store.iter(&range).filter_map(|entry| Stored::read(entry)) {
                 self.insert_object(&object);
             }
         }
         let pods = storage_key::range(Kind::Pod, "");
-        for object in store.iter(&pods).filter_map(|entry| Stored::of(entry)) {
+        for object in store.iter(&pods).filter_map(|entry| Stored::read(entry)) {
             self.record_exits(&object, revision);
         }
     }
 
     fn apply_event(&mut self, event: &Event<Stored>) {
-        let current = event.current.as_deref().and_then(Stored::of);
+        let current = event.current.as_deref().and_then(Stored::read);
         let known = current
             .as_ref()
             .map(Object::kind)

@@ -57,7 +57,7 @@ impl Resolver<'_> {
             Call::Etcd => self.etcd(),
             Call::Exits { namespace, pods } => {
                 let exits = self.observed.exits().iter().filter(|exit| exit.matches(namespace, pods));
-                Box::new(List::of(exits.map(|exit| exit.to_value(self.arrived_at))))
+                Box::new(List::new(exits.map(|exit| exit.to_value(self.arrived_at))))
             }
             Call::Alerts(name) => self.alerts(name.as_deref()),
             Call::Logs { namespace, pod, container } => text(self.logs(namespace, pod, container.as_deref())?),
@@ -83,15 +83,15 @@ impl Resolver<'_> {
                 ("component", text(state.component.as_str())),
                 ("node", text(&*state.node)),
                 ("up", flag(state.is_up)),
-                ("leads", flag(state.leads)),
+                ("leads", flag(state.is_leader)),
             ])
         };
-        Box::new(List::of(states.map(value)))
+        Box::new(List::new(states.map(value)))
     }
 
     fn alerts(&self, name: Option<&str>) -> Any {
         let at = |at: Option<SimTime>| number(at.and_then(|at| i64::try_from(at.as_secs()).ok()).unwrap_or(-1));
-        let value = |alert: &podlab_machine::program::prometheus::Episode| -> Any {
+        let value = |alert: &podlab_machine::program::prometheus::AlertInstance| -> Any {
             map([
                 ("name", text(&*alert.name)),
                 ("summary", text(&*alert.summary)),
@@ -102,11 +102,12 @@ impl Resolver<'_> {
             ])
         };
         let pages = self.cluster.pages().iter().filter(|alert| name.is_none_or(|name| *alert.name == *name));
-        Box::new(List::of(pages.map(value)))
+        Box::new(List::new(pages.map(value)))
     }
 
     fn leader(&self, component: &str) -> String {
-        let leads = |state: &podlab_cluster::view::ComponentState| state.leads && state.component.as_str() == component;
+        let leads =
+            |state: &podlab_cluster::view::ComponentState| state.is_leader && state.component.as_str() == component;
         let node = self.cluster.components().into_iter().find(leads).map(|state| state.node.to_string());
         // A leader of etcd without a majority still reports itself as leader until its next heartbeat.
         let lacks_quorum = component == ComponentName::Etcd.as_str() && !self.has_quorum();
@@ -114,18 +115,18 @@ impl Resolver<'_> {
     }
 
     fn etcd(&self) -> Any {
-        let masters = self.cluster.masters();
-        let member = |master: &podlab_cluster::Master| -> Any {
+        let masters = self.cluster.control_plane_nodes();
+        let member = |master: &podlab_cluster::ControlPlaneNode| -> Any {
             let raft = master.etcd.status().raft;
             map([
                 ("name", text(&*master.name)),
-                ("up", flag(master.etcd_runs())),
+                ("up", flag(master.is_etcd_running())),
                 ("role", text(format!("{:?}", raft.role).to_lowercase())),
                 ("term", count(raft.term.0)),
             ])
         };
         map([
-            ("members", Box::new(List::of(masters.iter().map(member))) as Any),
+            ("members", Box::new(List::new(masters.iter().map(member))) as Any),
             ("up", count(self.running_members() as u64)),
             ("size", count(masters.len() as u64)),
             ("leader", text(self.leader(ComponentName::Etcd.as_str()))),
@@ -134,20 +135,20 @@ impl Resolver<'_> {
     }
 
     fn running_members(&self) -> usize {
-        self.cluster.masters().iter().filter(|master| master.etcd_runs()).count()
+        self.cluster.control_plane_nodes().iter().filter(|master| master.is_etcd_running()).count()
     }
 
     /// Whether a majority of the members runs on one side of the network.
     fn has_quorum(&self) -> bool {
-        let masters = self.cluster.masters();
-        let running = masters.iter().filter(|master| master.etcd_runs());
-        let (cut_off, whole): (Vec<_>, Vec<_>) = running.partition(|master| self.cluster.is_cut_off(&master.name));
+        let masters = self.cluster.control_plane_nodes();
+        let running = masters.iter().filter(|master| master.is_etcd_running());
+        let (cut_off, whole): (Vec<_>, Vec<_>) = running.partition(|master| self.cluster.is_partitioned(&master.name));
         cut_off.len().max(whole.len()) > masters.len() / 2
     }
 
     fn logs(&self, namespace: &str, pod: &str, container: Option<&str>) -> Option<String> {
         let worker =
-            self.cluster.workers().iter().find(|worker| sandbox_of(&worker.machine, namespace, pod).is_some())?;
+            self.cluster.nodes().iter().find(|worker| sandbox_of(&worker.machine, namespace, pod).is_some())?;
         let sandbox = sandbox_of(&worker.machine, namespace, pod)?;
         let is_meant = |name: &str| container.is_none_or(|container| container == name);
         let containers = worker.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
@@ -168,12 +169,12 @@ impl Resolver<'_> {
 
     fn written(&self, namespace: &str, pod: &str, container: &str, path: &str) -> Option<SimTime> {
         let (machine, id) = self.running(namespace, pod, container)?;
-        machine.clone().written_at(self.cluster.now(), id, path).ok()
+        machine.clone().modified_at(self.cluster.now(), id, path).ok()
     }
 
     fn running(&self, namespace: &str, pod: &str, container: &str) -> Option<(&Machine, ContainerId)> {
         let worker =
-            self.cluster.workers().iter().find(|worker| sandbox_of(&worker.machine, namespace, pod).is_some())?;
+            self.cluster.nodes().iter().find(|worker| sandbox_of(&worker.machine, namespace, pod).is_some())?;
         let sandbox = sandbox_of(&worker.machine, namespace, pod)?;
         let is_meant = |c: &&podlab_machine::kernel::Container| {
             c.sandbox == sandbox && *c.config.name == *container && c.state == ContainerState::Running
@@ -206,7 +207,7 @@ fn load_value(load: &Load) -> Any {
         ("timedOut", of(Outcome::TimedOut)),
         ("denied", of(Outcome::Denied)),
         ("untrusted", of(Outcome::Untrusted)),
-        ("held", count(load.held())),
+        ("held", count(load.throttled())),
         ("retried", count(load.retried())),
         ("p50", millis(50)),
         ("p95", millis(95)),
@@ -238,11 +239,11 @@ pub(super) const ALERT_FIELDS: &[&str] = &["name", "summary", "firing", "since",
 pub(super) const ETCD_FIELDS: &[&str] = &["members", "up", "size", "leader", "quorum"];
 
 fn map<const N: usize>(fields: [(&str, Any); N]) -> Any {
-    Box::new(Map::of(fields.map(|(name, value)| (name.to_owned(), value))))
+    Box::new(Map::new(fields.map(|(name, value)| (name.to_owned(), value))))
 }
 
 fn list<'s>(observed: impl Iterator<Item = &'s ObservedObject>) -> Any {
-    Box::new(List::of(observed.map(|observed| boxed(&observed.value))))
+    Box::new(List::new(observed.map(|observed| boxed(&observed.value))))
 }
 
 fn boxed(map: &Map) -> Any {

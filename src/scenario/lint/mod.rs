@@ -202,7 +202,7 @@ impl Lint<'_> {
 
     fn machines(&self) -> Vec<String> {
         let cluster = &self.scenario.spec().cluster;
-        cluster.master_names().chain(cluster.nodes.iter().flat_map(|pool| pool.names())).collect()
+        cluster.control_plane_names().chain(cluster.nodes.iter().flat_map(|pool| pool.names())).collect()
     }
 }
 

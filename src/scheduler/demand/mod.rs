@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use podlab_model::core::{Container, PodSpec, Volume};
-use podlab_model::resources::{NonZero, non_zero_requests, pod_requests};
+use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
 use podlab_model::{Meta, Pod, Resources};
 
 use super::pod_info::PodInfo;
@@ -34,7 +34,7 @@ pub struct Demand {
     pub number: u32,
     pub requests: Resources,
     /// The requests for scoring, where containers without requests count as small ones.
-    pub non_zero: NonZero,
+    pub non_zero: NonZeroRequests,
     pub host_ports: Vec<HostPort>,
     /// Affinity and anti-affinity between Pods.
     pub terms: PodTerms,

@@ -59,7 +59,7 @@ impl PreFilter for NodeAffinity {
         if required.is_none() && !has_selector(pod) && self.added_terms().is_none() {
             return PreFilterOutcome::Skip;
         }
-        let named = required.as_ref().and_then(NodeTerms::named);
+        let named = required.as_ref().and_then(NodeTerms::explicit_node_names);
         state.write(Required(required));
         match named {
             None => PreFilterOutcome::Run,

@@ -1,21 +1,26 @@
-//! hostPath: a file or folder of the node itself, checked against what the Pod expects there.
+//! hostPath: a file or directory of the node, checked against the declared type.
 //!
 //! Models `pkg/volume/hostpath/host_path.go`. **Not modelled:** sockets and devices; they are never found.
 
 use podlab_machine::fs::{Directory, File, Node, path};
-use podlab_machine::{Claim, Machine, MountSource, Mounted, VolumeError};
+use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeError};
 
-/// Checks the path and makes what may be made.
+/// Checks the path's type, creating the path if the type allows it.
 ///
 /// # Errors
 /// `hostPath type check failed: …`.
-pub fn set_up(volume: &str, path: &str, type_: Option<&str>, machine: &mut Machine) -> Result<Mounted, VolumeError> {
+pub fn set_up(
+    volume: &str,
+    path: &str,
+    type_: Option<&str>,
+    machine: &mut Machine,
+) -> Result<MountedVolume, VolumeError> {
     check(path, type_.unwrap_or_default(), machine.host_files_mut()).map_err(|expected| {
         let text = format!("hostPath type check failed: {path} is not {expected}");
         VolumeError::Operation("MountVolume.SetUp", volume.to_owned(), text)
     })?;
     let source = MountSource::HostPath(path.to_owned());
-    Ok(Mounted { source, read_only: false, is_live: false, device: None, claim: Claim::Nothing })
+    Ok(MountedVolume { source, read_only: false, is_live: false, device: None, cleanup: VolumeCleanup::Nothing })
 }
 
 fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static str> {
@@ -24,16 +29,16 @@ fn check(path: &str, type_: &str, files: &mut Directory) -> Result<(), &'static 
         return if matches!(type_, "" | "Directory" | "DirectoryOrCreate") { Ok(()) } else { Err("a file") };
     }
     match (type_, files.get(&parts)) {
-        // Without a type nothing is checked, and the runtime makes a folder where nothing is.
+        // Without a type nothing is checked, and the runtime creates a missing path as a directory.
         ("" | "DirectoryOrCreate", None) => {
-            let made = files.put(&parts, Node::Directory(Directory::with_mode(0o755)));
-            made.map(|_| ()).map_err(|_| "a directory")
+            let created = files.put(&parts, Node::Directory(Directory::with_mode(0o755)));
+            created.map(|_| ()).map_err(|_| "a directory")
         }
         ("FileOrCreate", None) => {
             let has_parent =
                 parts.len() == 1 || matches!(files.get(&parts[..parts.len() - 1]), Some(Node::Directory(_)));
-            let made = has_parent && files.put(&parts, Node::File(File::of("", 0o644))).is_ok();
-            if made { Ok(()) } else { Err("a file") }
+            let created = has_parent && files.put(&parts, Node::File(File::new("", 0o644))).is_ok();
+            if created { Ok(()) } else { Err("a file") }
         }
         ("", Some(_)) | ("Directory" | "DirectoryOrCreate", Some(Node::Directory(_))) => Ok(()),
         ("File" | "FileOrCreate", Some(Node::File(_))) => Ok(()),
@@ -50,8 +55,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_there_must_be_what_was_asked_for() {
-        let mut files = Directory::of_files([("/etc/motd", &b"hi"[..])], 0o644);
+    fn the_path_must_match_the_declared_type() {
+        let mut files = Directory::from_files([("/etc/motd", &b"hi"[..])], 0o644);
         assert_eq!(check("/etc/motd", "File", &mut files), Ok(()));
         assert_eq!(check("/etc/motd", "Directory", &mut files), Err("a directory"));
         assert_eq!(check("/data", "Directory", &mut files), Err("a directory"));

@@ -1,9 +1,9 @@
-//! One file per kind of volume: what it becomes on a node.
+//! The volume plugins, one module per volume type, and their helpers.
 
+pub mod atomic_writer;
 pub mod claim;
 pub mod empty_dir;
-pub mod files;
-pub mod group;
+pub mod fs_group;
 pub mod host_path;
 pub mod nfs;
 pub mod payload;

@@ -1,7 +1,7 @@
-//! nfs: an export of a file server that any number of nodes may mount. The server is always there and lets everybody in.
+//! nfs: an export that any number of nodes may mount. The server is always available and has no access control.
 
 use crate::disks::Disks;
-use podlab_machine::{Claim, Machine, MountSource, Mounted, VolumeHandle, VolumeRequest};
+use podlab_machine::{Machine, MountSource, MountedVolume, VolumeCleanup, VolumeHandle, VolumeRequest};
 
 use super::empty_dir;
 
@@ -13,10 +13,10 @@ pub fn set_up(
     read_only: bool,
     disks: &mut Disks,
     machine: &mut Machine,
-) -> Mounted {
+) -> MountedVolume {
     let handle = VolumeHandle::new(&format!("nfs/{server}:{path}"));
     let user = empty_dir::handle(request).0;
     disks.connect(&handle, &user, None, machine);
     let source = MountSource::Volume(handle.clone());
-    Mounted { source, read_only, is_live: false, device: None, claim: Claim::Disk(handle, user) }
+    MountedVolume { source, read_only, is_live: false, device: None, cleanup: VolumeCleanup::Disk(handle, user) }
 }

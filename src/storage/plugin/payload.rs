@@ -1,4 +1,4 @@
-//! What configMap, secret, downwardAPI and projected volumes hold.
+//! Builds the files of configMap, secret, downwardAPI and projected volumes.
 //!
 //! Models `pkg/volume/{configmap,secret,downwardapi,projected}`.
 
@@ -10,15 +10,13 @@ use podlab_machine::{Lookup, VolumeError, VolumeObjects, VolumeRequest};
 use podlab_model::core::{ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection};
 use podlab_model::{Kind, Meta, downward};
 
-use super::files::{Contents, Payload};
+use super::atomic_writer::{ContentCache, Payload};
 use super::service_account_token;
 
-/// Permission bits of files unless the volume says otherwise: 0644.
-const MODE: i32 = 0o644;
+const DEFAULT_MODE: i32 = 0o644;
 
-/// Whether a volume is one of these.
 #[must_use]
-pub fn is_of(volume: &Volume) -> bool {
+pub fn supports(volume: &Volume) -> bool {
     volume.config_map.is_some()
         || volume.secret.is_some()
         || volume.downward_api.is_some()
@@ -36,29 +34,30 @@ struct Selection<'a> {
 /// The files of a volume, as of now.
 ///
 /// # Errors
-/// Objects that are missing or being read, and keys that they lack.
-pub fn of(
+/// If a source object is missing or still being fetched, or lacks a required key.
+pub fn build(
     request: &VolumeRequest<'_>,
     objects: &mut dyn VolumeObjects,
-    contents: &mut Contents,
+    contents: &mut ContentCache,
 ) -> Result<Payload, VolumeError> {
     let volume = request.volume;
-    let mut payload = Files { payload: Payload::new(), contents };
+    let mut payload = PayloadBuilder { payload: Payload::new(), contents };
     let result = if let Some(source) = &volume.config_map {
-        let mode = source.default_mode.unwrap_or(MODE);
+        let mode = source.default_mode.unwrap_or(DEFAULT_MODE);
         let items = source.items.as_deref().unwrap_or_default();
         let selection = Selection { name: &source.name, items, is_optional: source.optional == Some(true), mode };
         config_map(&selection, request, objects, &mut payload)
     } else if let Some(source) = &volume.secret {
-        let (name, mode) = (source.secret_name.as_deref().unwrap_or_default(), source.default_mode.unwrap_or(MODE));
+        let (name, mode) =
+            (source.secret_name.as_deref().unwrap_or_default(), source.default_mode.unwrap_or(DEFAULT_MODE));
         let items = source.items.as_deref().unwrap_or_default();
         let selection = Selection { name, items, is_optional: source.optional == Some(true), mode };
         secret(&selection, request, objects, &mut payload)
     } else if let Some(source) = &volume.downward_api {
         let items = source.items.as_deref().unwrap_or_default();
-        downward_api(items, source.default_mode.unwrap_or(MODE), request, &mut payload)
+        downward_api(items, source.default_mode.unwrap_or(DEFAULT_MODE), request, &mut payload)
     } else if let Some(source) = &volume.projected {
-        let mode = source.default_mode.unwrap_or(MODE);
+        let mode = source.default_mode.unwrap_or(DEFAULT_MODE);
         let sources = source.sources.as_deref().unwrap_or_default();
         sources.iter().try_for_each(|source| project(source, mode, request, objects, &mut payload))
     } else {
@@ -66,27 +65,26 @@ pub fn of(
     };
     match result {
         Ok(()) => Ok(payload.payload),
-        Err(Problem::Wait) => Err(VolumeError::Wait),
-        Err(Problem::Wrong(text)) => Err(VolumeError::Operation("MountVolume.SetUp", volume.name.clone(), text)),
-        Err(Problem::NotModelled(text)) => Err(VolumeError::NotModelled(text)),
+        Err(PayloadError::Wait) => Err(VolumeError::Wait),
+        Err(PayloadError::Invalid(text)) => Err(VolumeError::Operation("MountVolume.SetUp", volume.name.clone(), text)),
+        Err(PayloadError::NotModelled(text)) => Err(VolumeError::NotModelled(text)),
     }
 }
 
-/// Files of a volume while they are being gathered.
-struct Files<'a> {
+struct PayloadBuilder<'a> {
     payload: Payload,
-    contents: &'a mut Contents,
+    contents: &'a mut ContentCache,
 }
 
-impl Files<'_> {
+impl PayloadBuilder<'_> {
     fn insert(&mut self, path: &str, bytes: &[u8], mode: u16) {
-        self.payload.insert(path.to_owned(), (self.contents.share(bytes), mode));
+        self.payload.insert(path.to_owned(), (self.contents.intern(bytes), mode));
     }
 }
 
-enum Problem {
+enum PayloadError {
     Wait,
-    Wrong(String),
+    Invalid(String),
     NotModelled(String),
 }
 
@@ -95,8 +93,8 @@ fn project(
     mode: i32,
     request: &VolumeRequest<'_>,
     objects: &mut dyn VolumeObjects,
-    payload: &mut Files<'_>,
-) -> Result<(), Problem> {
+    payload: &mut PayloadBuilder<'_>,
+) -> Result<(), PayloadError> {
     if let Some(source) = &source.config_map {
         let items = source.items.as_deref().unwrap_or_default();
         let selection = Selection { name: &source.name, items, is_optional: source.optional == Some(true), mode };
@@ -111,13 +109,13 @@ fn project(
         downward_api(source.items.as_deref().unwrap_or_default(), mode, request, payload)?;
     }
     if let Some(source) = &source.service_account_token {
-        let token = service_account_token::of(request, source);
-        // No two are alike.
-        payload.payload.insert(source.path.clone(), (Arc::new(token.into_bytes()), bits(mode)));
+        let token = service_account_token::issue(request, source);
+        // Tokens are unique, so skip the content cache.
+        payload.payload.insert(source.path.clone(), (Arc::new(token.into_bytes()), mode_bits(mode)));
     }
     if source.cluster_trust_bundle.is_some() || source.pod_certificate.is_some() {
-        let what = "projections of trust bundles and Pod certificates are not modelled; the Pod waits for them";
-        return Err(Problem::NotModelled(what.to_owned()));
+        let message = "projections of trust bundles and Pod certificates are not modelled; the Pod waits for them";
+        return Err(PayloadError::NotModelled(message.to_owned()));
     }
     Ok(())
 }
@@ -126,8 +124,8 @@ fn config_map(
     selection: &Selection<'_>,
     request: &VolumeRequest<'_>,
     objects: &mut dyn VolumeObjects,
-    payload: &mut Files<'_>,
-) -> Result<(), Problem> {
+    payload: &mut PayloadBuilder<'_>,
+) -> Result<(), PayloadError> {
     let found = lookup(Kind::ConfigMap, "configmap", selection, request, objects)?;
     let Some(object) = found else { return Ok(()) };
     let Some(map) = object.get::<ConfigMap>() else { return Ok(()) };
@@ -142,8 +140,8 @@ fn secret(
     selection: &Selection<'_>,
     request: &VolumeRequest<'_>,
     objects: &mut dyn VolumeObjects,
-    payload: &mut Files<'_>,
-) -> Result<(), Problem> {
+    payload: &mut PayloadBuilder<'_>,
+) -> Result<(), PayloadError> {
     let found = lookup(Kind::Secret, "secret", selection, request, objects)?;
     let Some(object) = found else { return Ok(()) };
     let Some(secret) = object.get::<Secret>() else { return Ok(()) };
@@ -154,16 +152,16 @@ fn secret(
 
 fn lookup(
     kind: Kind,
-    word: &str,
+    kind_name: &str,
     selection: &Selection<'_>,
     request: &VolumeRequest<'_>,
     objects: &mut dyn VolumeObjects,
-) -> Result<Option<podlab_model::Object>, Problem> {
+) -> Result<Option<podlab_model::Object>, PayloadError> {
     match objects.lookup(kind, request.pod.metadata.namespace(), selection.name) {
         Lookup::Found(object) => Ok(Some(object)),
-        Lookup::Unknown => Err(Problem::Wait),
+        Lookup::Unknown => Err(PayloadError::Wait),
         Lookup::Missing if selection.is_optional => Ok(None),
-        Lookup::Missing => Err(Problem::Wrong(format!("{word} \"{}\" not found", selection.name))),
+        Lookup::Missing => Err(PayloadError::Invalid(format!("{kind_name} \"{}\" not found", selection.name))),
     }
 }
 
@@ -171,20 +169,20 @@ fn select(
     selection: &Selection<'_>,
     data: &BTreeMap<&str, &[u8]>,
     missing: impl Fn(&str) -> String,
-    payload: &mut Files<'_>,
-) -> Result<(), Problem> {
+    payload: &mut PayloadBuilder<'_>,
+) -> Result<(), PayloadError> {
     if selection.items.is_empty() {
-        data.iter().for_each(|(key, bytes)| payload.insert(key, bytes, bits(selection.mode)));
+        data.iter().for_each(|(key, bytes)| payload.insert(key, bytes, mode_bits(selection.mode)));
         return Ok(());
     }
     for item in selection.items {
         match data.get(item.key.as_str()) {
             Some(bytes) => {
-                let mode = bits(item.mode.unwrap_or(selection.mode));
+                let mode = mode_bits(item.mode.unwrap_or(selection.mode));
                 payload.insert(&item.path, bytes, mode);
             }
             None if selection.is_optional => {}
-            None => return Err(Problem::Wrong(missing(&item.key))),
+            None => return Err(PayloadError::Invalid(missing(&item.key))),
         }
     }
     Ok(())
@@ -194,15 +192,15 @@ fn downward_api(
     items: &[DownwardAPIVolumeFile],
     mode: i32,
     request: &VolumeRequest<'_>,
-    payload: &mut Files<'_>,
-) -> Result<(), Problem> {
-    // Files cannot tell addresses: the API refuses such volumes.
-    let nowhere = (None, IpAddr::from(Ipv4Addr::UNSPECIFIED));
+    payload: &mut PayloadBuilder<'_>,
+) -> Result<(), PayloadError> {
+    // The API rejects volumes that reference IP address fields.
+    let no_addresses = (None, IpAddr::from(Ipv4Addr::UNSPECIFIED));
     let allocatable = request.node.and_then(|node| node.status.as_ref()?.allocatable.clone()).unwrap_or_default();
     let allocatable = allocatable.into_iter().map(|(name, quantity)| (name, quantity.0)).collect();
     for item in items {
         let text = if let Some(field) = &item.field_ref {
-            downward::field(request.pod, &field.field_path, nowhere)
+            downward::field(request.pod, &field.field_path, no_addresses)
         } else if let Some(resource) = &item.resource_field_ref {
             let name = resource.container_name.as_deref().unwrap_or_default();
             match downward::container(request.pod, name) {
@@ -214,12 +212,12 @@ fn downward_api(
         } else {
             continue;
         };
-        let text = text.map_err(Problem::Wrong)?;
-        payload.insert(&item.path, text.as_bytes(), bits(item.mode.unwrap_or(mode)));
+        let text = text.map_err(PayloadError::Invalid)?;
+        payload.insert(&item.path, text.as_bytes(), mode_bits(item.mode.unwrap_or(mode)));
     }
     Ok(())
 }
 
-fn bits(mode: i32) -> u16 {
+fn mode_bits(mode: i32) -> u16 {
     (mode & 0o7777) as u16
 }

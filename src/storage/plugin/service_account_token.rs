@@ -1,7 +1,7 @@
 //! The token of a service account, projected into a Pod.
 //!
-//! **Not modelled:** the signature. The token carries the claims that a real one would, and says in its header that nobody
-//! signed it; it is made on the node instead of by the API's token request.
+//! **Not modelled:** the signature. The token has the claims of a real one but declares `alg: none`, and is created on the node
+//! instead of by a TokenRequest.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -11,15 +11,15 @@ use podlab_machine::VolumeRequest;
 use podlab_model::core::ServiceAccountTokenProjection;
 use podlab_model::{Meta, time};
 
-/// Who issues tokens, and for whom they are by default. Source: kubeadm's `--service-account-issuer`.
+/// The issuer and default audience. Source: kubeadm's `--service-account-issuer`.
 const ISSUER: &str = "https://kubernetes.default.svc.cluster.local";
 /// Source: `pkg/serviceaccount/claims.go` and the admission plugin: 3607 s.
 const LIFETIME: i64 = 3607;
 
-/// Nobody signed it.
+/// The header of an unsigned JWT.
 const HEADER: &str = r#"{"alg":"none","typ":"JWT"}"#;
 
-/// What the token says. Every Pod has one, so it is written without a tree of values in between.
+/// JWT claims. A struct rather than a JSON tree, for speed: every Pod gets a token.
 #[derive(Serialize)]
 struct Claims<'a> {
     aud: [&'a str; 1],
@@ -27,29 +27,27 @@ struct Claims<'a> {
     iat: i64,
     iss: &'static str,
     #[serde(rename = "kubernetes.io")]
-    kubernetes: Holder<'a>,
+    kubernetes: KubernetesClaims<'a>,
     nbf: i64,
     sub: String,
 }
 
-/// Whose it is.
 #[derive(Serialize)]
-struct Holder<'a> {
+struct KubernetesClaims<'a> {
     namespace: &'a str,
-    pod: Named<'a>,
-    serviceaccount: Named<'a>,
+    pod: ObjectRef<'a>,
+    serviceaccount: ObjectRef<'a>,
 }
 
 #[derive(Serialize)]
-struct Named<'a> {
+struct ObjectRef<'a> {
     name: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     uid: Option<&'a str>,
 }
 
-/// The token for a Pod.
 #[must_use]
-pub fn of(request: &VolumeRequest<'_>, source: &ServiceAccountTokenProjection) -> String {
+pub fn issue(request: &VolumeRequest<'_>, source: &ServiceAccountTokenProjection) -> String {
     let meta = &request.pod.metadata;
     let namespace = meta.namespace();
     let account = request.pod.spec.service_account_name.as_deref().filter(|name| !name.is_empty()).unwrap_or("default");
@@ -60,10 +58,10 @@ pub fn of(request: &VolumeRequest<'_>, source: &ServiceAccountTokenProjection) -
         exp: issued + source.expiration_seconds.unwrap_or(LIFETIME),
         iat: issued,
         iss: ISSUER,
-        kubernetes: Holder {
+        kubernetes: KubernetesClaims {
             namespace,
-            pod: Named { name: meta.name(), uid: Some(meta.uid()) },
-            serviceaccount: Named { name: account, uid: None },
+            pod: ObjectRef { name: meta.name(), uid: Some(meta.uid()) },
+            serviceaccount: ObjectRef { name: account, uid: None },
         },
         nbf: issued,
         sub: format!("system:serviceaccount:{namespace}:{account}"),

@@ -10,7 +10,7 @@ use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
-use podlab_session::{Episode, Monitor};
+use podlab_session::{AlertInstance, Monitor};
 
 /// Column widths.
 const STATE: usize = 14;
@@ -29,7 +29,7 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
         let (id, meaning) = match active.next() {
             Some(alert) if alert.is_firing() => ("alerts-rings", Meaning::Bad),
             Some(_) => ("alerts-waits", Meaning::Busy),
-            None if monitor.is_blind(rule, context.now()) => ("alerts-blind", Meaning::Warning),
+            None if monitor.has_empty_selector(rule, context.now()) => ("alerts-blind", Meaning::Warning),
             None => ("alerts-quiet", Meaning::Good),
         };
         let head = format!("  {} {}", context.theme.symbol(meaning), text::fit(&context.text(id), STATE, ""));
@@ -49,7 +49,7 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
 }
 
 /// An alert that was sent: when, for how long, and its summary.
-fn call(context: &ScreenContext<'_>, alert: &Episode, width: usize) -> Line<'static> {
+fn call(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Line<'static> {
     let fired = alert.fired_at.unwrap_or(alert.since);
     let lasted = alert.ended_at.unwrap_or_else(|| context.now()).since(fired).as_secs();
     let meaning = if alert.is_firing() { Meaning::Bad } else { Meaning::Gone };
@@ -68,12 +68,12 @@ fn lines(context: &ScreenContext<'_>, width: usize) -> Vec<Line<'static>> {
     let headed = |id: &str| text::line(context.text(id), context.style(Meaning::Accent));
     let mut lines = Vec::new();
     for monitor in cluster.monitors() {
-        let known = context.locale.with("alerts-series", &[("count", monitor.series().into())]);
+        let known = context.locale.with("alerts-series", &[("count", monitor.series_count().into())]);
         lines.push(text::spans(vec![
             (context.text("alerts-rules"), context.style(Meaning::Accent)),
             (format!("  {known}"), context.style(Meaning::Muted)),
         ]));
-        if let Some(complaint) = monitor.complaint() {
+        if let Some(complaint) = monitor.config_error() {
             let text = context.locale.with("alerts-unread", &[("error", complaint.into())]);
             let text = text::wrap(&text, width.saturating_sub(5)).into_iter().enumerate();
             lines.extend(text.map(|(row, part)| {

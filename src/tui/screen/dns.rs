@@ -34,9 +34,9 @@ fn server(context: &ScreenContext<'_>, state: &NameServerState, is_selected: boo
         "dns-numbers",
         &[
             ("questions", done.questions.to_string().into()),
-            ("missing", share(done.missing).to_string().into()),
-            ("failed", share(done.failed).to_string().into()),
-            ("cached", share(done.cached).to_string().into()),
+            ("missing", share(done.nxdomain).to_string().into()),
+            ("failed", share(done.servfail).to_string().into()),
+            ("cached", share(done.cache_hits).to_string().into()),
         ],
     );
     let waits =
@@ -72,8 +72,8 @@ fn lines(
     let mut lines = vec![caption("dns-servers")];
     lines.extend(servers.iter().enumerate().flat_map(|(index, state)| server(context, state, index == cursor)));
     if servers.is_empty() {
-        let id = if cluster.answers_names_itself() { "dns-built-in" } else { "dns-nobody" };
-        let meaning = if cluster.answers_names_itself() { Meaning::Muted } else { Meaning::Bad };
+        let id = if cluster.uses_built_in_dns() { "dns-built-in" } else { "dns-nobody" };
+        let meaning = if cluster.uses_built_in_dns() { Meaning::Muted } else { Meaning::Bad };
         let width = usize::from(context.body.width).saturating_sub(6);
         lines.extend(
             text::wrap(&context.text(id), width)
@@ -82,9 +82,9 @@ fn lines(
         );
     }
     lines.push(Line::default());
-    if let Some(selected) = servers.get(cursor).filter(|one| !one.effort.last.is_empty()) {
+    if let Some(selected) = servers.get(cursor).filter(|one| !one.effort.recent.is_empty()) {
         lines.push(caption("dns-last"));
-        for asked in selected.effort.last.iter().rev().take(8) {
+        for asked in selected.effort.recent.iter().rev().take(8) {
             let meaning = if asked.code == "NOERROR" { Meaning::Good } else { Meaning::Warning };
             lines.push(text::spans(vec![
                 (format!("  {:<9}", asked.code), context.style(meaning)),

@@ -14,7 +14,7 @@ use crate::widget::{pane, scroll, text};
 use podlab_engine::SimDuration;
 use podlab_model::coordination::Lease;
 use podlab_model::{Kind, Meta, Resource, time};
-use podlab_session::{Cluster, Master, Payload};
+use podlab_session::{Cluster, ControlPlaneNode, Payload};
 
 /// The number of log entries shown.
 const TAIL: usize = 60;
@@ -27,10 +27,12 @@ pub struct EtcdScreen {
 }
 
 fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-    let masters = cluster.masters();
+    let masters = cluster.control_plane_nodes();
     let quorum = masters.len() / 2 + 1;
-    let reachable = masters.iter().filter(|master| master.etcd_runs() && !cluster.is_cut_off(&master.name)).count();
-    let apart = masters.iter().filter(|master| master.etcd_runs() && cluster.is_cut_off(&master.name)).count();
+    let reachable =
+        masters.iter().filter(|master| master.is_etcd_running() && !cluster.is_partitioned(&master.name)).count();
+    let apart =
+        masters.iter().filter(|master| master.is_etcd_running() && cluster.is_partitioned(&master.name)).count();
     let has = reachable.max(apart);
     let (meaning, id) = if has >= quorum { (Meaning::Good, "etcd-quorum") } else { (Meaning::Bad, "etcd-no-quorum") };
     let text = context.locale.with(id, &[("up", has.into()), ("all", masters.len().into()), ("quorum", quorum.into())]);
@@ -55,17 +57,22 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     lines
 }
 
-fn member(context: &ScreenContext<'_>, cluster: &Cluster, master: &Master, widths: &[usize]) -> Line<'static> {
+fn member(
+    context: &ScreenContext<'_>,
+    cluster: &Cluster,
+    master: &ControlPlaneNode,
+    widths: &[usize],
+) -> Line<'static> {
     let status = master.etcd.status();
     let raft = &status.raft;
-    let (symbol, meaning, role) = if !master.etcd_runs() {
+    let (symbol, meaning, role) = if !master.is_etcd_running() {
         (context.theme.symbol(Meaning::Bad), Meaning::Bad, context.text("etcd-down"))
     } else if master.etcd.is_leader() {
         (context.theme.pick("★", "L"), Meaning::Good, format!("{:?}", raft.role))
     } else {
         (context.theme.symbol(Meaning::Good), Meaning::Text, format!("{:?}", raft.role))
     };
-    let cut = if cluster.is_cut_off(&master.name) { context.theme.pick(" ≠", " /") } else { "" };
+    let cut = if cluster.is_partitioned(&master.name) { context.theme.pick(" ≠", " /") } else { "" };
     let cells = [
         format!("{symbol} {}{cut}", master.name),
         role,
@@ -83,10 +90,10 @@ fn member(context: &ScreenContext<'_>, cluster: &Cluster, master: &Master, width
 
 fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let mut lines = vec![text::line(context.text("etcd-servers"), context.style(Meaning::Accent))];
-    for (index, master) in cluster.masters().iter().enumerate() {
+    for (index, master) in cluster.control_plane_nodes().iter().enumerate() {
         let (meaning, state) =
-            if master.server_runs() { (Meaning::Good, "etcd-up") } else { (Meaning::Bad, "etcd-down") };
-        let balanced = if cluster.is_balanced(index) {
+            if master.is_server_running() { (Meaning::Good, "etcd-up") } else { (Meaning::Bad, "etcd-down") };
+        let balanced = if cluster.is_in_rotation(index) {
             (context.theme.pick("⇄", "<>"), "etcd-balanced", Meaning::Good)
         } else {
             (context.theme.symbol(Meaning::Gone), "etcd-not-balanced", Meaning::Warning)
@@ -128,13 +135,13 @@ fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
 
 impl EtcdScreen {
     fn log_caption(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> String {
-        let masters = cluster.masters();
+        let masters = cluster.control_plane_nodes();
         let name = masters.get(self.member % masters.len().max(1)).map_or("", |master| &*master.name);
         format!("{} {name}", context.text("etcd-tail"))
     }
 
     fn log(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-        let masters = cluster.masters();
+        let masters = cluster.control_plane_nodes();
         let Some(master) = masters.get(self.member % masters.len().max(1)) else { return Vec::new() };
         let raft = master.etcd.raft();
         let mut lines = Vec::new();

@@ -146,12 +146,13 @@ fn network_faults(node: &str) -> [Fault; 5] {
 }
 
 fn machines(context: &ScreenContext<'_>, cluster: &Cluster, options: &mut Vec<FaultOption>) {
-    let masters = cluster.masters().iter().map(|master| Arc::clone(&master.name));
-    let workers = cluster.workers().iter().map(|worker| Arc::clone(&worker.name));
+    let masters = cluster.control_plane_nodes().iter().map(|master| Arc::clone(&master.name));
+    let workers = cluster.nodes().iter().map(|worker| Arc::clone(&worker.name));
     let mut names: Vec<Arc<str>> = masters.collect();
-    names.extend(workers.filter(|name| !cluster.masters().iter().any(|master| master.name == *name)));
-    let cut_off: Vec<String> = names.iter().filter(|name| cluster.is_cut_off(name)).map(ToString::to_string).collect();
-    let disturbed = cluster.disturbed_wires();
+    names.extend(workers.filter(|name| !cluster.control_plane_nodes().iter().any(|master| master.name == *name)));
+    let cut_off: Vec<String> =
+        names.iter().filter(|name| cluster.is_partitioned(name)).map(ToString::to_string).collect();
+    let disturbed = cluster.degraded_links();
     if !cut_off.is_empty() || !disturbed.is_empty() {
         let target = cut_off.iter().cloned().chain(disturbed).collect::<Vec<_>>().join(", ");
         options.push(FaultOption { fault: Fault::Heal, target, mends: true });
@@ -165,11 +166,11 @@ fn machines(context: &ScreenContext<'_>, cluster: &Cluster, options: &mut Vec<Fa
         } else {
             push(Fault::NodeUp { node: node.clone() }, true);
         }
-        if !cluster.is_cut_off(name) {
+        if !cluster.is_partitioned(name) {
             let nodes = cut_off.iter().cloned().chain([node.clone()]).collect();
             push(Fault::Partition { nodes }, false);
         }
-        if cluster.worker(name).is_some() {
+        if cluster.node(name).is_some() {
             let known = context.objects(Kind::Node).iter().filter_map(Object::get::<Node>);
             let is_cordoned =
                 known.into_iter().any(|object| object.metadata.name() == &**name && object.is_unschedulable());
@@ -186,7 +187,7 @@ fn machines(context: &ScreenContext<'_>, cluster: &Cluster, options: &mut Vec<Fa
             }
             push(Fault::MendNetworkPlugin { node: node.clone() }, true);
         }
-        if cluster.masters().iter().any(|master| master.name == *name) {
+        if cluster.control_plane_nodes().iter().any(|master| master.name == *name) {
             push(Fault::SlowDisk { node: node.clone(), millis: SLOW_DISK_MILLIS }, false);
             push(Fault::SlowDisk { node, millis: DISK_MILLIS }, true);
         }

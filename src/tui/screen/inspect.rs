@@ -12,7 +12,7 @@ use crate::ui_command::UiCommand;
 use crate::widget::{gauge, pane, scroll, sparkline, text};
 use podlab_model::ObjectKey;
 use podlab_session::inspect::inspect_pod;
-use podlab_session::{ContainerInspection, ContainerState, Fate, PodInspection, Sample};
+use podlab_session::{ContainerInspection, ContainerState, PodInspection, Sample, SignalOutcome};
 
 /// The smallest width for two columns.
 const TWO_COLUMNS: u16 = 104;
@@ -169,10 +169,12 @@ fn processes(context: &ScreenContext<'_>, container: &ContainerInspection, width
 fn signals(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
     for fate in &container.signals {
-        let meaning = match fate.fate {
-            Fate::Handled | Fate::NoEffect => Meaning::Text,
-            Fate::Terminated => Meaning::Gone,
-            Fate::WaitsForCommand { .. } | Fate::Ignored | Fate::IgnoredByPidOne => Meaning::Warning,
+        let meaning = match fate.outcome {
+            SignalOutcome::Handled | SignalOutcome::NoEffect => Meaning::Text,
+            SignalOutcome::Terminated => Meaning::Gone,
+            SignalOutcome::WaitsForCommand { .. } | SignalOutcome::Ignored | SignalOutcome::IgnoredByPidOne => {
+                Meaning::Warning
+            }
         };
         let when = format!("  {:>9} ", context.clock(fate.at));
         let description = crate::signal_outcome::describe(context.locale, fate);

@@ -82,7 +82,7 @@ fn draw_client(context: &ScreenContext<'_>, load: &Load, area: Rect, focus: pane
     };
     let mut line =
         format!("p50 {}  p99 {}  {} {}", millis(50), millis(99), context.text("load-open"), load.in_flight());
-    for (key, count) in [("load-held", load.held()), ("load-retried", load.retried())] {
+    for (key, count) in [("load-held", load.throttled()), ("load-retried", load.retried())] {
         if count > 0 {
             line.push_str(&format!("  {} {count}", context.text(key)));
         }

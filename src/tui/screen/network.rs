@@ -25,7 +25,7 @@ fn wire(context: &ScreenContext<'_>, cluster: &Cluster, name: &str, network: &Ma
     if !cluster.is_on(name) {
         return (context.text("topology-off"), Meaning::Bad);
     }
-    if cluster.is_cut_off(name) {
+    if cluster.is_partitioned(name) {
         return (context.text("topology-cut-off"), Meaning::Bad);
     }
     let mut flaws = Vec::new();
@@ -35,8 +35,8 @@ fn wire(context: &ScreenContext<'_>, cluster: &Cluster, name: &str, network: &Ma
     if network.loss > 0 {
         flaws.push(context.locale.with("network-loss", &[("percent", network.loss.to_string().into())]));
     }
-    if network.wire_mtu < network.mtu {
-        flaws.push(context.locale.with("network-small", &[("bytes", network.wire_mtu.to_string().into())]));
+    if network.link_mtu < network.mtu {
+        flaws.push(context.locale.with("network-small", &[("bytes", network.link_mtu.to_string().into())]));
     }
     let table = &cluster.network().conntrack;
     let dropped = table.insert_failed(name) + table.dropped(name);
@@ -69,7 +69,7 @@ fn row(context: &ScreenContext<'_>, cluster: &Cluster, node: &Node) -> Vec<Cell>
 /// Network policies, DNS, and how requests from outside get in.
 fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let policies = context.objects(Kind::NetworkPolicy).len();
-    let enforced = cluster.workers().iter().any(|worker| cluster.network_of(&worker.name).enforces_policies);
+    let enforced = cluster.nodes().iter().any(|worker| cluster.network_of(&worker.name).enforces_policies);
     let (policy, meaning) = match (policies, enforced) {
         (0, true) => (context.text("network-no-policies"), Meaning::Muted),
         (0, false) => (context.text("network-cannot-hold"), Meaning::Muted),
@@ -102,7 +102,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     let servers = cluster.name_servers();
     let ready = servers.iter().filter(|one| one.is_ready).count();
     let (names, names_meaning) = match (servers.len(), ready) {
-        (0, _) if cluster.answers_names_itself() => (context.text("network-built-in-dns"), Meaning::Muted),
+        (0, _) if cluster.uses_built_in_dns() => (context.text("network-built-in-dns"), Meaning::Muted),
         (0, _) => (context.text("dns-nobody"), Meaning::Bad),
         (all, ready) if servers.iter().any(|one| one.pod.name.starts_with("kube-dns")) => {
             (format!("SkyDNS {ready}/{all}"), if ready == all { Meaning::Good } else { Meaning::Warning })

@@ -67,7 +67,7 @@ fn refused(context: &ScreenContext<'_>, quota: &ResourceQuota) -> Vec<(String, S
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let in_namespace = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
     let in_namespace = in_namespace.filter(|key| *key.namespace == *quota.metadata.namespace());
-    let refused_workloads = in_namespace.filter_map(|key| match cluster.standing(&key) {
+    let refused_workloads = in_namespace.filter_map(|key| match cluster.rollout_status(&key) {
         Some(RolloutStatus::CreateFailed(text)) if text.contains(&by_it) => Some((key.to_string(), text)),
         _ => None,
     });

@@ -61,7 +61,7 @@ fn lines(context: &ScreenContext<'_>, release: &Release, (columns, height): (usi
         lines.extend(text::wrap(sentence, columns).into_iter().map(|line| text::line(line, context.style(meaning))));
     };
     for key in &release.workloads {
-        let standing = context.cluster().and_then(|cluster| cluster.standing(key));
+        let standing = context.cluster().and_then(|cluster| cluster.rollout_status(key));
         for sentence in standing.iter().filter(|one| **one != RolloutStatus::Complete) {
             explanation::rollout_status(context, sentence).iter().for_each(|sentence| add(sentence, Meaning::Warning));
         }

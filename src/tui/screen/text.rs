@@ -16,7 +16,7 @@ use crate::theme::Meaning;
 use crate::ui_command::UiCommand;
 use crate::widget::{pane, scroll, text};
 use podlab_model::{Kind, Object, ObjectKey, yaml};
-use podlab_printers::describe::needs;
+use podlab_printers::describe::related_queries;
 use podlab_printers::{Related, describe, manifest};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,7 +104,7 @@ impl TextScreen {
 /// The output of `kubectl describe`.
 #[must_use]
 pub fn described(context: &ScreenContext<'_>, object: &Object) -> String {
-    let mut kinds: Vec<Kind> = needs(object).iter().map(|need| need.kind).collect();
+    let mut kinds: Vec<Kind> = related_queries(object).iter().map(|need| need.kind).collect();
     kinds.dedup();
     let objects: Vec<Object> = kinds.into_iter().flat_map(|kind| context.objects(kind)).cloned().collect();
     describe(object, &Related { now: context.now(), objects: &objects, with_events: true })

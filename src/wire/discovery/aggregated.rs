@@ -1,11 +1,11 @@
-//! Discovery in two answers: everything of the core group, everything of the named ones. What clients since v1.27 prefer.
+//! Aggregated discovery: one response for the core group and one for all named groups. Clients prefer it since v1.27.
 
 use serde_json::{Map, Value, json};
 
 use super::catalog::{Catalog, Group};
-use super::resource::{Part, Resource};
+use super::resource::{Resource, SubresourceInfo};
 
-/// The content type of these answers.
+/// The content type of aggregated discovery.
 pub const AGGREGATED: &str = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
 /// Whether a client with this `Accept` header understands aggregated discovery.
@@ -17,13 +17,13 @@ pub fn is_aggregated(accept: &str) -> bool {
     })
 }
 
-/// `/api` in one answer.
+/// The response to `/api`.
 #[must_use]
 pub fn aggregated_core(catalog: &Catalog) -> Value {
     list(std::iter::once(&catalog.core))
 }
 
-/// `/apis` in one answer.
+/// The response to `/apis`.
 #[must_use]
 pub fn aggregated_apis(catalog: &Catalog) -> Value {
     list(catalog.named.iter())
@@ -58,15 +58,15 @@ fn resource(resource: &Resource) -> Value {
     if !resource.categories.is_empty() {
         entry.insert("categories".into(), resource.categories.clone().into());
     }
-    if !resource.parts.is_empty() {
-        let parts: Vec<_> = resource.parts.iter().map(|one| part(resource, one)).collect();
+    if !resource.subresources.is_empty() {
+        let parts: Vec<_> = resource.subresources.iter().map(|one| part(resource, one)).collect();
         entry.insert("subresources".into(), parts.into());
     }
     Value::Object(entry)
 }
 
-fn part(resource: &Resource, part: &Part) -> Value {
-    let (group, version) = part.api.unwrap_or((&resource.group, &resource.version));
+fn part(resource: &Resource, part: &SubresourceInfo) -> Value {
+    let (group, version) = part.group_version.unwrap_or((&resource.group, &resource.version));
     json!({
         "subresource": part.name,
         "responseKind": kind(group, version, part.kind.unwrap_or(&resource.kind)),

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use super::resource::Resource;
 
-/// How far in front a group stands; those without a row are custom resources.
+/// Group priorities; higher ones are listed first. Other groups get [`CUSTOM_PRIORITY`].
 ///
 /// Source: `pkg/controlplane/apiserver/aggregator.go`, `pkg/controlplane/instance.go` and, for the first,
 /// `kube-aggregator/pkg/apiserver/apiserver.go`.
@@ -38,7 +38,6 @@ const PRIORITY: [(&str, u32); 21] = [
 /// The priority of groups of custom resources. Source: `pkg/controlplane/controller/crdregistration`.
 const CUSTOM_PRIORITY: u32 = 1000;
 
-/// A group with its versions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
     /// `apps`; empty for the core group.
@@ -47,37 +46,34 @@ pub struct Group {
     pub versions: Vec<(String, Vec<Resource>)>,
 }
 
-/// Everything that is served.
+/// All served groups, versions and resources.
 #[derive(Clone, Debug)]
 pub struct Catalog {
-    /// The core group.
     pub core: Group,
-    /// The named groups.
     pub named: Vec<Group>,
 }
 
 impl Catalog {
-    /// The built-in API.
     #[must_use]
     pub fn built_in() -> &'static Self {
         static BUILT_IN: OnceLock<Catalog> = OnceLock::new();
-        BUILT_IN.get_or_init(|| Self::of(Resource::built_in()))
+        BUILT_IN.get_or_init(|| Self::from_resources(Resource::built_in()))
     }
 
     /// The built-in API and custom resources.
     #[must_use]
-    pub fn with(custom: impl IntoIterator<Item = Resource>) -> Self {
-        Self::of(Resource::built_in().chain(custom))
+    pub fn with_custom(custom: impl IntoIterator<Item = Resource>) -> Self {
+        Self::from_resources(Resource::built_in().chain(custom))
     }
 
-    fn of(resources: impl Iterator<Item = Resource>) -> Self {
-        let mut groups: BTreeMap<String, BTreeMap<Reverse<Age>, Vec<Resource>>> = BTreeMap::new();
+    fn from_resources(resources: impl Iterator<Item = Resource>) -> Self {
+        let mut groups: BTreeMap<String, BTreeMap<Reverse<VersionRank>, Vec<Resource>>> = BTreeMap::new();
         for resource in resources {
             let versions = groups.entry(resource.group.clone()).or_default();
-            versions.entry(Reverse(Age::of(&resource.version))).or_default().push(resource);
+            versions.entry(Reverse(VersionRank::parse(&resource.version))).or_default().push(resource);
         }
-        let core = groups.remove("").map(|versions| Group::of(String::new(), versions));
-        let mut named: Vec<_> = groups.into_iter().map(|(name, versions)| Group::of(name, versions)).collect();
+        let core = groups.remove("").map(|versions| Group::new(String::new(), versions));
+        let mut named: Vec<_> = groups.into_iter().map(|(name, versions)| Group::new(name, versions)).collect();
         // The sort is stable: equal groups stay in alphabetical order.
         named.sort_by_key(|group| Reverse(priority(&group.name)));
         Self { core: core.unwrap_or(Group { name: String::new(), versions: Vec::new() }), named }
@@ -106,7 +102,7 @@ impl Catalog {
 }
 
 impl Group {
-    fn of(name: String, versions: BTreeMap<Reverse<Age>, Vec<Resource>>) -> Self {
+    fn new(name: String, versions: BTreeMap<Reverse<VersionRank>, Vec<Resource>>) -> Self {
         let sorted = versions.into_values().map(|mut resources| {
             resources.sort_by(|one, other| one.plural.cmp(&other.plural));
             (resources.first().map(|resource| resource.version.clone()).unwrap_or_default(), resources)
@@ -125,22 +121,22 @@ fn priority(group: &str) -> u32 {
     PRIORITY.iter().find(|(name, _)| *name == group).map_or(CUSTOM_PRIORITY, |(_, priority)| *priority)
 }
 
-/// How mature and how late a version is, in ascending order: `foo`, `v1alpha1`, `v1beta1`, `v1`, `v2`.
+/// The sort key of a version. In ascending order: `foo`, `v1alpha1`, `v1beta1`, `v1`, `v2`.
 ///
 /// Source: `apimachinery/pkg/version/helpers.go`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Age {
+struct VersionRank {
     maturity: u8,
     major: u32,
     minor: u32,
-    /// Names without a number come in alphabetical order, so the later letter is the lesser.
+    /// Reversed so that non-standard names are alphabetical when ranks are sorted in descending order.
     name: Reverse<String>,
 }
 
-impl Age {
-    fn of(version: &str) -> Self {
+impl VersionRank {
+    fn parse(version: &str) -> Self {
         let parsed = version.strip_prefix('v').and_then(|rest| {
-            let digits = rest.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(rest.len());
+            let digits = rest.find(|ch: char| !ch.is_ascii_digit()).unwrap_or(rest.len());
             let major = rest[..digits].parse().ok()?;
             let rest = &rest[digits..];
             let (maturity, minor) = match (rest.strip_prefix("alpha"), rest.strip_prefix("beta")) {

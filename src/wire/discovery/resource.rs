@@ -1,17 +1,17 @@
-//! A resource as discovery shows it, and those of the built-in API.
+//! Discovery entries for resources and subresources, and the list of built-in ones.
 
 use std::iter;
 
 use podlab_model::{Kind, KindInfo, Scope, metrics};
 
 /// The verbs of a resource that is stored. Source: `kubectl api-resources -o wide` of v1.36.
-const STORED: &[&str] = &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
-/// The same of custom resources, in the order in which their handler tells them.
-/// Source: `apiextensions-apiserver/pkg/apiserver/customresource_discovery_controller.go`.
-const CUSTOM: &[&str] = &["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
-/// Namespaces are deleted one by one.
-const NAMESPACE: &[&str] = &["create", "delete", "get", "list", "patch", "update", "watch"];
-/// What is measured can only be read.
+const STORED_VERBS: &[&str] = &["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
+/// The same verbs in the order in which the CRD handler lists them. Source:
+/// `apiextensions-apiserver/pkg/apiserver/customresource_discovery_controller.go`.
+const CUSTOM_VERBS: &[&str] = &["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"];
+/// Namespaces do not support `deletecollection`.
+const NAMESPACE_VERBS: &[&str] = &["create", "delete", "get", "list", "patch", "update", "watch"];
+/// Metrics are read-only.
 const READ: &[&str] = &["get", "list"];
 const CREATE: &[&str] = &["create"];
 const CHANGE: &[&str] = &["get", "patch", "update"];
@@ -19,10 +19,11 @@ const STREAM: &[&str] = &["create", "get"];
 const PROXY: &[&str] = &["create", "delete", "get", "patch", "update"];
 
 /// Group, plural, kind, whether namespaced, verbs, short name.
-type Asked = (&'static str, &'static str, &'static str, bool, &'static [&'static str], Option<&'static str>);
+type VirtualResourceRow =
+    (&'static str, &'static str, &'static str, bool, &'static [&'static str], Option<&'static str>);
 
-/// Resources that are asked and not stored.
-const ASKED: [Asked; 8] = [
+/// Resources that are served but not stored.
+const VIRTUAL_RESOURCES: [VirtualResourceRow; 8] = [
     ("", "bindings", "Binding", true, CREATE, None),
     ("", "componentstatuses", "ComponentStatus", false, &["get", "list"], Some("cs")),
     ("authentication.k8s.io", "selfsubjectreviews", "SelfSubjectReview", false, CREATE, None),
@@ -48,36 +49,33 @@ pub struct Resource {
     pub singular: String,
     /// `po`.
     pub short_names: Vec<String>,
-    /// Whether its objects live in a namespace.
     pub is_namespaced: bool,
     /// `all`.
     pub categories: Vec<String>,
-    /// What may be done with it, in the order of the real server.
+    /// In the order of the real server.
     pub verbs: Vec<&'static str>,
-    /// The group, version and kind in which it is stored; `None` for what is not stored.
-    pub stored: Option<String>,
-    /// Its subresources, in alphabetical order.
-    pub parts: Vec<Part>,
+    /// The storage `group/version/kind`; `None` if the resource is not stored.
+    pub storage_gvk: Option<String>,
+    /// In alphabetical order.
+    pub subresources: Vec<SubresourceInfo>,
 }
 
-/// A subresource.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
+pub struct SubresourceInfo {
     /// `scale`.
     pub name: &'static str,
-    /// The group and version of what it takes and answers, when they are not those of the resource.
-    pub api: Option<(&'static str, &'static str)>,
-    /// The kind of that, when it is not that of the resource.
+    /// The group and version of its request and response, if they differ from the resource's.
+    pub group_version: Option<(&'static str, &'static str)>,
+    /// The kind of its request and response, if it differs from the resource's.
     pub kind: Option<&'static str>,
-    /// What may be done with it.
     pub verbs: &'static [&'static str],
 }
 
-impl Part {
-    /// A subresource by its name; one without a row answers the object itself, as `status` does.
+impl SubresourceInfo {
+    /// Subresources not listed here return the object itself, as `status` does.
     #[must_use]
     pub fn named(name: &'static str) -> Self {
-        let (api, kind, verbs) = match name {
+        let (group_version, kind, verbs) = match name {
             "scale" => (Some(("autoscaling", "v1")), Some("Scale"), CHANGE),
             "binding" => (None, Some("Binding"), CREATE),
             "eviction" => (Some(("policy", "v1")), Some("Eviction"), CREATE),
@@ -90,7 +88,7 @@ impl Part {
             "finalize" => (None, None, ["update"].as_slice()),
             _ => (None, None, CHANGE),
         };
-        Self { name, api, kind, verbs }
+        Self { name, group_version, kind, verbs }
     }
 }
 
@@ -99,24 +97,24 @@ impl Resource {
     pub fn built_in() -> impl Iterator<Item = Self> {
         let stored = Kind::all().flat_map(|kind| {
             let info = kind.info();
-            info.served().map(move |(group, version)| Self::of(info, group, version))
+            info.served().map(move |(group, version)| Self::from_kind_info(info, group, version))
         });
-        stored.chain(ASKED.iter().map(|row| Self::asked(*row)))
+        stored.chain(VIRTUAL_RESOURCES.iter().map(|row| Self::from_virtual_row(*row)))
     }
 
     /// The resources of custom kinds.
-    pub fn of_kinds(kinds: &[Kind]) -> Vec<Self> {
+    pub fn from_kinds(kinds: &[Kind]) -> Vec<Self> {
         let infos = kinds.iter().map(|kind| kind.info());
-        let all = infos.map(|info| Self::of(info, info.group, info.version));
+        let all = infos.map(|info| Self::from_kind_info(info, info.group, info.version));
         let custom =
-            all.map(|one| if one.group == metrics::GROUP { one } else { Self { verbs: CUSTOM.to_vec(), ..one } });
+            all.map(|one| if one.group == metrics::GROUP { one } else { Self { verbs: CUSTOM_VERBS.to_vec(), ..one } });
         custom.collect()
     }
 
-    fn of(info: &'static KindInfo, group: &str, version: &str) -> Self {
+    fn from_kind_info(info: &'static KindInfo, group: &str, version: &str) -> Self {
         let owned = |list: &[&str]| list.iter().map(|one| (*one).to_owned()).collect();
-        let mut parts: Vec<_> = info.subresources.iter().map(|name| Part::named(name)).collect();
-        parts.sort_by_key(|part| part.name);
+        let mut subresources: Vec<_> = info.subresources.iter().map(|name| SubresourceInfo::named(name)).collect();
+        subresources.sort_by_key(|subresource| subresource.name);
         Self {
             group: group.to_owned(),
             version: version.to_owned(),
@@ -127,17 +125,18 @@ impl Resource {
             is_namespaced: info.scope == Scope::Namespaced,
             categories: owned(info.categories),
             verbs: match info.name {
-                "Namespace" => NAMESPACE,
+                "Namespace" => NAMESPACE_VERBS,
                 _ if info.group == metrics::GROUP => READ,
-                _ => STORED,
+                _ => STORED_VERBS,
             }
             .to_vec(),
-            stored: (info.group != metrics::GROUP).then(|| format!("{}/{}/{}", info.group, info.version, info.name)),
-            parts,
+            storage_gvk: (info.group != metrics::GROUP)
+                .then(|| format!("{}/{}/{}", info.group, info.version, info.name)),
+            subresources,
         }
     }
 
-    fn asked(row: Asked) -> Self {
+    fn from_virtual_row(row: VirtualResourceRow) -> Self {
         let (group, plural, kind, is_namespaced, verbs, short) = row;
         Self {
             group: group.to_owned(),
@@ -149,12 +148,12 @@ impl Resource {
             is_namespaced,
             categories: Vec::new(),
             verbs: verbs.to_vec(),
-            stored: None,
-            parts: Vec::new(),
+            storage_gvk: None,
+            subresources: Vec::new(),
         }
     }
 
-    /// A custom resource: stored as it is served, with the subresources that its definition turns on.
+    /// A custom resource that is stored in its served version, without subresources.
     #[must_use]
     pub fn custom(group: &str, version: &str, kind: &str, plural: &str, is_namespaced: bool) -> Self {
         Self {
@@ -166,9 +165,9 @@ impl Resource {
             short_names: Vec::new(),
             is_namespaced,
             categories: Vec::new(),
-            verbs: STORED.to_vec(),
-            stored: Some(format!("{group}/{version}/{kind}")),
-            parts: Vec::new(),
+            verbs: STORED_VERBS.to_vec(),
+            storage_gvk: Some(format!("{group}/{version}/{kind}")),
+            subresources: Vec::new(),
         }
     }
 
@@ -178,9 +177,12 @@ impl Resource {
         if self.group.is_empty() { self.version.clone() } else { format!("{}/{}", self.group, self.version) }
     }
 
-    /// Its subresources, each with its path: `pods/log`.
-    pub fn paths(&self) -> impl Iterator<Item = (String, Option<&Part>)> {
-        let parts = self.parts.iter().map(|part| (format!("{}/{}", self.plural, part.name), Some(part)));
-        iter::once((self.plural.clone(), None)).chain(parts)
+    /// The paths of the resource and its subresources: `pods`, `pods/log`.
+    pub fn paths(&self) -> impl Iterator<Item = (String, Option<&SubresourceInfo>)> {
+        let subresources = self
+            .subresources
+            .iter()
+            .map(|subresource| (format!("{}/{}", self.plural, subresource.name), Some(subresource)));
+        iter::once((self.plural.clone(), None)).chain(subresources)
     }
 }

@@ -1,4 +1,4 @@
-//! What clients make of the answers.
+//! Tests of the discovery responses.
 
 use serde_json::{Value, json};
 
@@ -22,14 +22,14 @@ fn groups_stand_in_the_order_of_a_real_server() {
 #[test]
 fn the_stable_version_with_the_highest_number_is_preferred() {
     let custom = |version| Resource::custom("autoscaling", version, "Gizmo", "gizmos", true);
-    let catalog = Catalog::with(["v3beta1", "v10alpha2", "early"].map(custom));
+    let catalog = Catalog::with_custom(["v3beta1", "v10alpha2", "early"].map(custom));
     let group = group(&catalog, "autoscaling").unwrap();
     assert_eq!(names(&group["versions"], "version"), ["v2", "v1", "v3beta1", "v10alpha2", "early"]);
     assert_eq!(group["preferredVersion"], json!({"groupVersion": "autoscaling/v2", "version": "v2"}));
 }
 
 #[test]
-fn subresources_stand_behind_their_resource_with_their_own_kinds() {
+fn subresources_follow_their_resource_with_their_own_kinds() {
     let core = resources(Catalog::built_in(), "", "v1").unwrap();
     let listed = names(&core["resources"], "name");
     assert!(listed.is_sorted());

@@ -1,13 +1,13 @@
-//! `/version`: what the server says it is.
+//! The `/version` endpoint.
 
 use podlab_model::KUBERNETES_VERSION;
 
-/// `v1.36.2-podlab`: the version whose behaviour is simulated, and by what.
+/// The simulated Kubernetes version with a podlab suffix.
 pub const GIT_VERSION: &str = "v1.36.2-podlab";
 
-/// The answer to `/version` (`apimachinery/pkg/version.Info`), line by line and without an end of the last, as the real server writes it.
+/// The response body (`apimachinery/pkg/version.Info`), indented and without a trailing newline, as the real server writes it.
 ///
-/// **Simplified:** there is no build to tell of, so commit and date are those of nothing, in every run the same.
+/// **Simplified:** the commit and build date are fixed placeholders.
 #[must_use]
 pub fn version() -> String {
     let mut parts = KUBERNETES_VERSION.trim_start_matches('v').split('.');

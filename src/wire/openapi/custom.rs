@@ -1,10 +1,10 @@
-//! The document of custom resources: their own schemas between the paths and types of every resource.
+//! OpenAPI v3 documents for custom resources.
 
 use serde_json::{Map, Value, json};
 
 use crate::discovery::Resource;
 
-use super::definitions::{self, Flavor, gvk, meta, referring};
+use super::definitions::{self, OpenApiVersion, gvk, meta, reference_with_siblings};
 use super::document::{Document, assemble};
 use super::paths;
 
@@ -16,9 +16,9 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
     let mut all = definitions::built_in().clone();
     let (mut paths, mut roots) = (Map::new(), vec![meta("ObjectMeta")]);
     for (resource, schema) in resources {
-        let name = name(resource);
-        let object = object(resource, schema);
-        let list = definitions::list(Flavor::Three, resource, &Flavor::Three.reference(&name), &object);
+        let name = definition_name(resource);
+        let object = object_schema(resource, schema);
+        let list = definitions::list(OpenApiVersion::V3, resource, &OpenApiVersion::V3.reference(&name), &object);
         roots.extend([name.clone(), format!("{name}List")]);
         all.insert(format!("{name}List"), list);
         all.insert(name.clone(), Value::Object(object));
@@ -28,18 +28,18 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
 }
 
 /// `com.example.stable.v1.CronTab`.
-fn name(resource: &Resource) -> String {
+fn definition_name(resource: &Resource) -> String {
     let group: Vec<_> = resource.group.rsplit('.').collect();
     format!("{}.{}.{}", group.join("."), resource.version, resource.kind)
 }
 
-/// The schema with what every object has.
-fn object(resource: &Resource, schema: &Value) -> Map<String, Value> {
+/// Adds `apiVersion`, `kind` and `metadata` to the CRD's schema.
+fn object_schema(resource: &Resource, schema: &Value) -> Map<String, Value> {
     let mut object = schema.as_object().cloned().unwrap_or_default();
     let described = |text: &str| Map::from_iter([("description".to_owned(), Value::from(text))]);
-    let metadata = referring(
-        Flavor::Three,
-        &Flavor::Three.reference(&meta("ObjectMeta")),
+    let metadata = reference_with_siblings(
+        OpenApiVersion::V3,
+        &OpenApiVersion::V3.reference(&meta("ObjectMeta")),
         described("Standard object's metadata."),
     );
     if let Some(properties) = object.entry("properties").or_insert_with(|| json!({})).as_object_mut() {

@@ -8,21 +8,18 @@ use crate::discovery::{Catalog, Resource};
 use podlab_model::api_types::{Field, Fields, META, MessageId, Type};
 use podlab_model::schema;
 
-/// Which version of OpenAPI is spoken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Flavor {
-    /// 2.0.
-    Swagger,
-    /// 3.0.
-    Three,
+pub(super) enum OpenApiVersion {
+    V2,
+    V3,
 }
 
-impl Flavor {
-    /// What a reference to a type begins with.
+impl OpenApiVersion {
+    /// The prefix of a `$ref`.
     pub(super) const fn prefix(self) -> &'static str {
         match self {
-            Self::Swagger => "#/definitions/",
-            Self::Three => "#/components/schemas/",
+            Self::V2 => "#/definitions/",
+            Self::V3 => "#/components/schemas/",
         }
     }
 
@@ -33,33 +30,33 @@ impl Flavor {
 }
 
 /// `io.k8s.api.apps.v1.Deployment`: upstream's name of a kind; `None` when it has no schema.
-pub(super) fn name_of(api_version: &str, kind: &str) -> Option<String> {
-    Fields::get().of_kind(api_version, kind).map(name_of_message)
+pub(super) fn kind_definition_name(api_version: &str, kind: &str) -> Option<String> {
+    Fields::get().message_for_kind(api_version, kind).map(message_definition_name)
 }
 
-fn name_of_message((package, name): MessageId) -> String {
+fn message_definition_name((package, name): MessageId) -> String {
     format!("{}.{name}", package.replacen("k8s.io", "io.k8s", 1).replace('_', "-"))
 }
 
-/// `io.k8s.apimachinery.pkg.apis.meta.v1.Status` and its like.
+/// The definition name of a `meta/v1` type, such as `io.k8s.apimachinery.pkg.apis.meta.v1.Status`.
 pub(super) fn meta(kind: &'static str) -> String {
-    name_of_message((META, kind))
+    message_definition_name((META, kind))
 }
 
 /// Every type of the built-in API in the form of version 3, built at the first call.
 pub(super) fn built_in() -> &'static Map<String, Value> {
     static BUILT_IN: OnceLock<Map<String, Value>> = OnceLock::new();
-    BUILT_IN.get_or_init(|| definitions(Flavor::Three, Catalog::built_in()))
+    BUILT_IN.get_or_init(|| definitions(OpenApiVersion::V3, Catalog::built_in()))
 }
 
 /// Every type of the API.
-pub(super) fn definitions(flavor: Flavor, catalog: &Catalog) -> Map<String, Value> {
+pub(super) fn definitions(openapi_version: OpenApiVersion, catalog: &Catalog) -> Map<String, Value> {
     let fields = Fields::get();
     let mut all = Map::new();
     for (name, schema) in schema::definitions() {
-        let mut schema = converted(flavor, schema);
-        special(flavor, &name, &mut schema);
-        if let Some(id) = fields.of_definition(&name) {
+        let mut schema = convert_references(openapi_version, schema);
+        fix_union_types(openapi_version, &name, &mut schema);
+        if let Some(id) = fields.message_for_definition(&name) {
             annotate(fields, id, &mut schema);
         }
         all.insert(name, schema);
@@ -68,38 +65,38 @@ pub(super) fn definitions(flavor: Flavor, catalog: &Catalog) -> Map<String, Valu
     for (group, version, resources) in catalog.versions() {
         versions.push((group.name.as_str(), version));
         for resource in resources {
-            add_kind(flavor, resource, &mut all);
+            add_kind(openapi_version, resource, &mut all);
         }
     }
     let kinds = versions.iter().map(|(group, version)| gvk(group, version, "DeleteOptions")).collect();
-    set(&mut all, &meta("DeleteOptions"), "x-kubernetes-group-version-kind", kinds);
-    set(&mut all, &meta("Status"), "x-kubernetes-group-version-kind", json!([gvk("", "v1", "Status")]));
+    set_extension(&mut all, &meta("DeleteOptions"), "x-kubernetes-group-version-kind", kinds);
+    set_extension(&mut all, &meta("Status"), "x-kubernetes-group-version-kind", json!([gvk("", "v1", "Status")]));
     for (kind, group) in [("Scale", "autoscaling"), ("Eviction", "policy"), ("TokenRequest", "authentication.k8s.io")] {
-        if let Some(name) = name_of(&format!("{group}/v1"), kind) {
-            set(&mut all, &name, "x-kubernetes-group-version-kind", json!([gvk(group, "v1", kind)]));
+        if let Some(name) = kind_definition_name(&format!("{group}/v1"), kind) {
+            set_extension(&mut all, &name, "x-kubernetes-group-version-kind", json!([gvk(group, "v1", kind)]));
         }
     }
     all
 }
 
-/// The group, version and kind as extensions name them.
+/// A value for `x-kubernetes-group-version-kind`.
 pub(super) fn gvk(group: &str, version: &str, kind: &str) -> Value {
     json!({"group": group, "version": version, "kind": kind})
 }
 
-fn set(all: &mut Map<String, Value>, name: &str, key: &str, value: Value) {
+fn set_extension(all: &mut Map<String, Value>, name: &str, key: &str, value: Value) {
     if let Some(schema) = all.get_mut(name).and_then(Value::as_object_mut) {
         schema.insert(key.into(), value);
     }
 }
 
-/// What the type of an object and of its list has beyond the schema.
-fn add_kind(flavor: Flavor, resource: &Resource, all: &mut Map<String, Value>) {
-    let Some(name) = name_of(&resource.api_version(), &resource.kind) else { return };
+/// Adds the group-version-kind extension to a kind's schema, and defines its list type.
+fn add_kind(openapi_version: OpenApiVersion, resource: &Resource, all: &mut Map<String, Value>) {
+    let Some(name) = kind_definition_name(&resource.api_version(), &resource.kind) else { return };
     let Some(schema) = all.get_mut(&name).and_then(Value::as_object_mut) else { return };
     let kind = gvk(&resource.group, &resource.version, &resource.kind);
     schema.insert("x-kubernetes-group-version-kind".into(), json!([kind]));
-    // The wire types always have metadata; upstream does not require it.
+    // The `k8s_openapi` schemas require `metadata`; upstream's do not.
     if let Some(required) = schema.get_mut("required").and_then(Value::as_array_mut) {
         required.retain(|name| name != "metadata");
         if required.is_empty() {
@@ -107,18 +104,24 @@ fn add_kind(flavor: Flavor, resource: &Resource, all: &mut Map<String, Value>) {
         }
     }
     if resource.verbs.contains(&"list") {
-        let list = list(flavor, resource, &flavor.reference(&name), schema);
+        let list = list(openapi_version, resource, &openapi_version.reference(&name), schema);
         all.insert(format!("{name}List"), list);
     }
 }
 
 /// The type of a list of objects.
-pub(super) fn list(flavor: Flavor, resource: &Resource, item: &Value, schema: &Map<String, Value>) -> Value {
-    let of_item = |field: &str| schema.get("properties").and_then(|all| all.get(field)).cloned().unwrap_or_default();
+pub(super) fn list(
+    openapi_version: OpenApiVersion,
+    resource: &Resource,
+    item: &Value,
+    schema: &Map<String, Value>,
+) -> Value {
+    let item_property =
+        |field: &str| schema.get("properties").and_then(|all| all.get(field)).cloned().unwrap_or_default();
     let kind = format!("{}List", resource.kind);
-    let metadata = referring(
-        flavor,
-        &flavor.reference(&meta("ListMeta")),
+    let metadata = reference_with_siblings(
+        openapi_version,
+        &openapi_version.reference(&meta("ListMeta")),
         Map::from_iter([("description".into(), "Standard list metadata.".into())]),
     );
     json!({
@@ -126,8 +129,8 @@ pub(super) fn list(flavor: Flavor, resource: &Resource, item: &Value, schema: &M
         "type": "object",
         "required": ["items"],
         "properties": {
-            "apiVersion": of_item("apiVersion"),
-            "kind": of_item("kind"),
+            "apiVersion": item_property("apiVersion"),
+            "kind": item_property("kind"),
             "metadata": metadata,
             "items": {"description": format!("The {}.", resource.plural), "type": "array", "items": item},
         },
@@ -135,47 +138,54 @@ pub(super) fn list(flavor: Flavor, resource: &Resource, item: &Value, schema: &M
     })
 }
 
-/// A reference with something beside it, which version 3 forbids unless it stands in an `allOf`.
-pub(super) fn referring(flavor: Flavor, reference: &Value, mut beside: Map<String, Value>) -> Value {
-    match flavor {
-        _ if beside.is_empty() => return reference.clone(),
-        Flavor::Three => drop(beside.insert("allOf".into(), json!([reference]))),
-        Flavor::Swagger => beside.extend(reference.as_object().cloned().unwrap_or_default()),
+/// OpenAPI v3 forbids siblings of `$ref`, so there the reference is wrapped in `allOf`.
+pub(super) fn reference_with_siblings(
+    openapi_version: OpenApiVersion,
+    reference: &Value,
+    mut siblings: Map<String, Value>,
+) -> Value {
+    match openapi_version {
+        _ if siblings.is_empty() => return reference.clone(),
+        OpenApiVersion::V3 => drop(siblings.insert("allOf".into(), json!([reference]))),
+        OpenApiVersion::V2 => siblings.extend(reference.as_object().cloned().unwrap_or_default()),
     }
-    Value::Object(beside)
+    Value::Object(siblings)
 }
 
-/// A schema with its references in the form of `flavor`.
-fn converted(flavor: Flavor, schema: Value) -> Value {
+/// Rewrites `#/$defs/` references for the given OpenAPI version.
+fn convert_references(openapi_version: OpenApiVersion, schema: Value) -> Value {
     match schema {
         Value::Object(mut object) => {
             let reference = object.remove("$ref");
-            let rest: Map<_, _> = object.into_iter().map(|(name, inner)| (name, converted(flavor, inner))).collect();
+            let rest: Map<_, _> =
+                object.into_iter().map(|(name, inner)| (name, convert_references(openapi_version, inner))).collect();
             match reference.as_ref().and_then(Value::as_str).and_then(|text| text.strip_prefix("#/$defs/")) {
-                Some(target) => referring(flavor, &flavor.reference(target), rest),
+                Some(target) => reference_with_siblings(openapi_version, &openapi_version.reference(target), rest),
                 None => Value::Object(rest),
             }
         }
-        Value::Array(list) => Value::Array(list.into_iter().map(|inner| converted(flavor, inner)).collect()),
+        Value::Array(list) => {
+            Value::Array(list.into_iter().map(|inner| convert_references(openapi_version, inner)).collect())
+        }
         other => other,
     }
 }
 
-/// The types that may be written in more than one way.
-fn special(flavor: Flavor, name: &str, schema: &mut Value) {
+/// Adjusts the schemas of types that have several JSON representations.
+fn fix_union_types(openapi_version: OpenApiVersion, name: &str, schema: &mut Value) {
     let Some(object) = schema.as_object_mut() else { return };
     let one_of = |first: &str, second: &str| json!([{"type": first}, {"type": second}]);
-    match (name.rsplit('.').next().unwrap_or_default(), flavor) {
-        ("IntOrString", Flavor::Swagger) => {
+    match (name.rsplit('.').next().unwrap_or_default(), openapi_version) {
+        ("IntOrString", OpenApiVersion::V2) => {
             object.insert("type".into(), "string".into());
             object.insert("format".into(), "int-or-string".into());
         }
-        ("IntOrString", Flavor::Three) => {
+        ("IntOrString", OpenApiVersion::V3) => {
             object.insert("format".into(), "int-or-string".into());
             object.insert("oneOf".into(), one_of("integer", "string"));
         }
-        ("Quantity", Flavor::Swagger) => drop(object.insert("type".into(), "string".into())),
-        ("Quantity", Flavor::Three) => drop(object.insert("oneOf".into(), one_of("string", "number"))),
+        ("Quantity", OpenApiVersion::V2) => drop(object.insert("type".into(), "string".into())),
+        ("Quantity", OpenApiVersion::V3) => drop(object.insert("oneOf".into(), one_of("string", "number"))),
         ("JSON" | "JSONSchemaPropsOrArray" | "JSONSchemaPropsOrBool" | "JSONSchemaPropsOrStringArray", _) => {
             object.retain(|key, _| key == "description");
         }
@@ -184,7 +194,7 @@ fn special(flavor: Flavor, name: &str, schema: &mut Value) {
     object.remove("x-kubernetes-int-or-string");
 }
 
-/// Adds to the properties of a type what the table of fields knows.
+/// Adds the `x-kubernetes-*` list, map and patch extensions from the field table.
 fn annotate(fields: &Fields, id: MessageId, schema: &mut Value) {
     let Some(message) = fields.message(id) else { return };
     if let Some(object) = schema.as_object_mut().filter(|_| message.is_atomic) {
@@ -205,13 +215,13 @@ fn annotate(fields: &Fields, id: MessageId, schema: &mut Value) {
 
 fn annotate_field(field: &Field, property: &mut Value) {
     let Some(object) = property.as_object_mut() else { return };
-    if let Some([type_, keys @ ..]) = field.list.as_deref() {
+    if let Some([type_, keys @ ..]) = field.list_type.as_deref() {
         object.insert("x-kubernetes-list-type".into(), (*type_).into());
         if !keys.is_empty() {
             object.insert("x-kubernetes-list-map-keys".into(), keys.into());
         }
     }
-    if let Some(type_) = field.map {
+    if let Some(type_) = field.map_type {
         object.insert("x-kubernetes-map-type".into(), type_.into());
     }
     if let Some((strategy, key)) = field.patch {

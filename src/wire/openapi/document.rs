@@ -1,4 +1,4 @@
-//! The documents of version 3: one for each group and version, and their index.
+//! OpenAPI v3 documents: one for each group version, and their index.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -9,29 +9,27 @@ use sha2::{Digest as _, Sha256};
 
 use crate::discovery::{Catalog, GIT_VERSION, Group, Resource};
 
-use super::definitions::{self, Flavor};
+use super::definitions::{self, OpenApiVersion};
 use super::paths;
 
-/// A document as it is sent.
+/// A serialized document.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
     /// JSON, or the protobuf of version 2.
     pub body: Arc<[u8]>,
-    /// Changes with the body; clients keep a document for as long as the index names the same hash.
+    /// SHA-256 of the body; clients cache a document while the index lists the same hash.
     pub hash: String,
 }
 
 impl Document {
-    /// A document with its hash.
     #[must_use]
     pub fn new(value: &Value) -> Self {
-        Self::of_bytes(value.to_string().into_bytes())
+        Self::from_bytes(value.to_string().into_bytes())
     }
 
-    /// A document that is no JSON.
-    pub(super) fn of_bytes(body: Vec<u8>) -> Self {
+    pub(super) fn from_bytes(body: Vec<u8>) -> Self {
         let hash = Sha256::digest(&body).iter().fold(String::new(), |mut text, byte| {
-            // Writing into a String has no way to fail.
+            // Writing to a `String` cannot fail.
             let _ = write!(text, "{byte:02X}");
             text
         });
@@ -44,22 +42,22 @@ impl Document {
 pub struct Documents(BTreeMap<String, Document>);
 
 impl Documents {
-    /// Those of the built-in API, built at the first call.
+    /// The documents of the built-in API, built on first use.
     #[must_use]
     pub fn built_in() -> &'static Self {
         static BUILT_IN: OnceLock<Documents> = OnceLock::new();
         BUILT_IN.get_or_init(|| {
             let catalog = Catalog::built_in();
             let all = definitions::built_in();
-            let of = |(group, version, resources): (&Group, &str, &[Resource])| {
+            let build = |(group, version, resources): (&Group, &str, &[Resource])| {
                 let api_version = group.api_version(version);
                 (path_of(&api_version), Document::new(&document(resources, all)))
             };
-            Self(catalog.versions().map(of).collect())
+            Self(catalog.versions().map(build).collect())
         })
     }
 
-    /// These, and one more under `apiVersion` (see [`super::custom()`]).
+    /// Adds the document for `api_version` (see [`super::custom()`]).
     #[must_use]
     pub fn with(mut self, api_version: &str, document: Document) -> Self {
         self.0.insert(path_of(api_version), document);
@@ -92,7 +90,7 @@ fn document(resources: &[Resource], all: &Map<String, Value>) -> Value {
     let mut paths = Map::new();
     let mut roots = Vec::new();
     for resource in resources {
-        if let Some(name) = definitions::name_of(&resource.api_version(), &resource.kind) {
+        if let Some(name) = definitions::kind_definition_name(&resource.api_version(), &resource.kind) {
             paths::add(resource, &name, false, &mut paths);
             roots.push(name);
         }
@@ -103,11 +101,11 @@ fn document(resources: &[Resource], all: &Map<String, Value>) -> Value {
 /// A document of these paths and of the types that they and `roots` need.
 pub(super) fn assemble(paths: Map<String, Value>, all: &Map<String, Value>, roots: &[String]) -> Value {
     let paths = Value::Object(paths);
-    let mut named: Vec<_> = roots.iter().map(String::as_str).collect();
-    references(&paths, &mut named);
+    let mut referenced: Vec<_> = roots.iter().map(String::as_str).collect();
+    collect_references(&paths, &mut referenced);
     let mut wanted = BTreeSet::new();
-    for name in named {
-        reach(name, all, &mut wanted);
+    for name in referenced {
+        collect_reachable(name, all, &mut wanted);
     }
     let schemas: Map<_, _> = all.iter().filter(|(name, _)| wanted.contains(*name)).map(owned).collect();
     let bearer = json!({
@@ -126,31 +124,31 @@ fn owned((name, schema): (&String, &Value)) -> (String, Value) {
     (name.clone(), schema.clone())
 }
 
-/// A type and every type that it consists of.
-fn reach(name: &str, all: &Map<String, Value>, wanted: &mut BTreeSet<String>) {
-    let mut open = vec![name.to_owned()];
-    while let Some(name) = open.pop() {
+/// Adds a type and all types that it references, transitively.
+fn collect_reachable(name: &str, all: &Map<String, Value>, wanted: &mut BTreeSet<String>) {
+    let mut pending = vec![name.to_owned()];
+    while let Some(name) = pending.pop() {
         let Some(schema) = all.get(&name) else { continue };
         if wanted.insert(name) {
-            let mut named = Vec::new();
-            references(schema, &mut named);
-            open.extend(named.into_iter().map(str::to_owned));
+            let mut referenced = Vec::new();
+            collect_references(schema, &mut referenced);
+            pending.extend(referenced.into_iter().map(str::to_owned));
         }
     }
 }
 
 /// The names of the types that a piece of a document refers to.
-fn references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
+fn collect_references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
     match value {
         Value::Object(object) => {
             for (key, inner) in object {
                 match inner.as_str().filter(|_| key == "$ref") {
-                    Some(text) => into.extend(text.strip_prefix(Flavor::Three.prefix())),
-                    None => references(inner, into),
+                    Some(text) => into.extend(text.strip_prefix(OpenApiVersion::V3.prefix())),
+                    None => collect_references(inner, into),
                 }
             }
         }
-        Value::Array(list) => list.iter().for_each(|inner| references(inner, into)),
+        Value::Array(list) => list.iter().for_each(|inner| collect_references(inner, into)),
         _ => {}
     }
 }

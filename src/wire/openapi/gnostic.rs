@@ -1,4 +1,4 @@
-//! The document of version 2 in protobuf: what `kubectl` up to v1.27 and tools of its time ask for.
+//! The OpenAPI v2 document in protobuf, as requested by kubectl up to v1.27 and tools of that age.
 //!
 //! Source: `OpenAPIv2.proto` of `github.com/google/gnostic-models`.
 
@@ -9,17 +9,17 @@ use serde_json::{Map, Value};
 use super::document::Document;
 use super::swagger;
 
-/// The form of this document as clients ask for it.
+/// The media type that clients send in `Accept`.
 pub const SWAGGER_PROTOBUF: &str = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
 
-/// The same as servers answer it: `@` may not stand in a media type.
-pub const SWAGGER_PROTOBUF_ANSWER: &str = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
+/// The media type of the response; `@` is not valid in a `Content-Type`.
+pub const SWAGGER_PROTOBUF_CONTENT_TYPE: &str = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
 /// `/openapi/v2` for clients that accept [`SWAGGER_PROTOBUF`], built at the first call.
 #[must_use]
 pub fn swagger_protobuf() -> &'static Document {
     static DOCUMENT: OnceLock<Document> = OnceLock::new();
-    DOCUMENT.get_or_init(|| Document::of_bytes(document(&swagger::value())))
+    DOCUMENT.get_or_init(|| Document::from_bytes(document(&swagger::value())))
 }
 
 /// A message being written.
@@ -46,8 +46,8 @@ impl Message {
         self.varint(is_set.into());
     }
 
-    /// The fields of `object` that are texts or lists of texts, by their names.
-    fn texts(&mut self, object: &Map<String, Value>, names: &[(&str, u64)]) {
+    /// Writes the string and string-list fields of `object`, given as (name, field number).
+    fn strings(&mut self, object: &Map<String, Value>, names: &[(&str, u64)]) {
         for (name, number) in names {
             match object.get(*name) {
                 Some(Value::String(text)) => self.bytes(*number, text.as_bytes()),
@@ -59,7 +59,7 @@ impl Message {
         }
     }
 
-    /// Named messages: `additional_properties` and its like.
+    /// Writes repeated name/value messages such as `additional_properties`.
     fn named<'o>(&mut self, number: u64, entries: impl Iterator<Item = (&'o String, Vec<u8>)>) {
         for (name, value) in entries {
             let mut entry = Self::default();
@@ -79,15 +79,15 @@ impl Message {
 }
 
 /// A message of one field.
-fn around(number: u64, bytes: &[u8]) -> Vec<u8> {
+fn wrap(number: u64, bytes: &[u8]) -> Vec<u8> {
     let mut message = Message::default();
     message.bytes(number, bytes);
     message.0
 }
 
-/// `Any`: YAML, of which JSON is a part.
+/// gnostic's `Any` holds YAML, of which JSON is a subset.
 fn any(value: &Value) -> Vec<u8> {
-    around(2, value.to_string().as_bytes())
+    wrap(2, value.to_string().as_bytes())
 }
 
 /// The fields of a value that is an object.
@@ -100,7 +100,7 @@ fn document(value: &Value) -> Vec<u8> {
     document.bytes(1, b"2.0");
     let mut info = Message::default();
     if let Some(object) = value.get("info").and_then(Value::as_object) {
-        info.texts(object, &[("title", 1), ("version", 2)]);
+        info.strings(object, &[("title", 1), ("version", 2)]);
     }
     document.bytes(2, &info.0);
     let mut paths = Message::default();
@@ -132,12 +132,12 @@ fn path_item(item: &Value) -> Vec<u8> {
 fn operation(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     let Some(object) = value.as_object() else { return message.0 };
-    message.texts(object, &[("tags", 1), ("description", 3), ("operationId", 5), ("produces", 6), ("consumes", 7)]);
+    message.strings(object, &[("tags", 1), ("description", 3), ("operationId", 5), ("produces", 6), ("consumes", 7)]);
     for one in object.get("parameters").and_then(Value::as_array).into_iter().flatten() {
         message.bytes(8, &parameter(one));
     }
     let mut responses = Message::default();
-    responses.named(1, entries(object.get("responses")).map(|(code, value)| (code, around(1, &response(value)))));
+    responses.named(1, entries(object.get("responses")).map(|(code, value)| (code, wrap(1, &response(value)))));
     message.bytes(9, &responses.0);
     message.extensions(13, object);
     message.0
@@ -146,34 +146,34 @@ fn operation(value: &Value) -> Vec<u8> {
 fn response(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     if let Some(object) = value.as_object() {
-        message.texts(object, &[("description", 1)]);
+        message.strings(object, &[("description", 1)]);
     }
     if let Some(inner) = value.get("schema") {
-        message.bytes(2, &around(1, &schema(inner)));
+        message.bytes(2, &wrap(1, &schema(inner)));
     }
     message.0
 }
 
-/// `ParametersItem`, through its layers of alternatives.
+/// `ParametersItem`, with its nested `oneof` wrappers.
 fn parameter(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     let Some(object) = value.as_object() else { return message.0 };
     let is_required = object.get("required").and_then(Value::as_bool).unwrap_or_default();
-    let place = object.get("in").and_then(Value::as_str).unwrap_or_default();
-    let layers = if place == "body" {
-        message.texts(object, &[("name", 2), ("in", 3)]);
+    let location = object.get("in").and_then(Value::as_str).unwrap_or_default();
+    let layers = if location == "body" {
+        message.strings(object, &[("name", 2), ("in", 3)]);
         message.flag(4, is_required);
         if let Some(inner) = object.get("schema") {
             message.bytes(5, &schema(inner));
         }
-        around(1, &message.0)
+        wrap(1, &message.0)
     } else {
-        let (number, type_) = if place == "path" { (4, 5) } else { (3, 6) };
+        let (number, type_) = if location == "path" { (4, 5) } else { (3, 6) };
         message.flag(1, is_required);
-        message.texts(object, &[("in", 2), ("name", 4), ("type", type_)]);
-        around(2, &around(number, &message.0))
+        message.strings(object, &[("in", 2), ("name", 4), ("type", type_)]);
+        wrap(2, &wrap(number, &message.0))
     };
-    around(1, &layers)
+    wrap(1, &layers)
 }
 
 fn schemas(value: Option<&Value>) -> Vec<u8> {
@@ -185,7 +185,7 @@ fn schemas(value: Option<&Value>) -> Vec<u8> {
 fn schema(value: &Value) -> Vec<u8> {
     let mut message = Message::default();
     let Some(object) = value.as_object() else { return message.0 };
-    message.texts(object, &[("$ref", 1), ("format", 2), ("description", 4), ("required", 19)]);
+    message.strings(object, &[("$ref", 1), ("format", 2), ("description", 4), ("required", 19)]);
     for one in object.get("enum").and_then(Value::as_array).into_iter().flatten() {
         message.bytes(20, &any(one));
     }
@@ -195,14 +195,14 @@ fn schema(value: &Value) -> Vec<u8> {
             item.flag(2, *allowed);
             message.bytes(21, &item.0);
         }
-        Some(inner) => message.bytes(21, &around(1, &schema(inner))),
+        Some(inner) => message.bytes(21, &wrap(1, &schema(inner))),
         None => {}
     }
     if let Some(type_) = object.get("type").and_then(Value::as_str) {
-        message.bytes(22, &around(1, type_.as_bytes()));
+        message.bytes(22, &wrap(1, type_.as_bytes()));
     }
     if let Some(inner) = object.get("items") {
-        message.bytes(23, &around(1, &schema(inner)));
+        message.bytes(23, &wrap(1, &schema(inner)));
     }
     if object.contains_key("properties") {
         message.bytes(25, &schemas(object.get("properties")));

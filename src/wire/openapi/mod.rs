@@ -1,9 +1,9 @@
-//! OpenAPI: what the types of the API are, for `kubectl explain`, for patches that clients compute, for validation.
+//! OpenAPI documents, which clients use for `kubectl explain`, patch computation and validation.
 //!
 //! Version 3 is one document for each group and version and an index of them; version 2 is one document for everything. Both
 //! are built from the schemas of the wire types and the table of fields.
 //!
-//! **Simplified:** default values, unions and the meaning of single enumeration values are not told.
+//! **Simplified:** default values, unions and descriptions of enum values are omitted.
 
 mod custom;
 mod definitions;
@@ -17,5 +17,5 @@ mod tests;
 
 pub use custom::custom;
 pub use document::{Document, Documents};
-pub use gnostic::{SWAGGER_PROTOBUF, SWAGGER_PROTOBUF_ANSWER, swagger_protobuf};
+pub use gnostic::{SWAGGER_PROTOBUF, SWAGGER_PROTOBUF_CONTENT_TYPE, swagger_protobuf};
 pub use swagger::swagger;

@@ -1,12 +1,11 @@
-//! One operation: a verb on a path, its parameters, its body, its answer.
+//! OpenAPI operations: the parameters, request body and responses of a verb on a path.
 
 use serde_json::{Map, Value, json};
 
-use crate::discovery::{Part, Resource};
+use crate::discovery::{Resource, SubresourceInfo};
 
-use super::definitions::{Flavor, gvk, meta, name_of};
+use super::definitions::{OpenApiVersion, gvk, kind_definition_name, meta};
 
-/// What is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     List,
@@ -35,8 +34,7 @@ impl Action {
         }
     }
 
-    /// The word that operation ids begin with.
-    const fn word(self) -> &'static str {
+    const fn id_prefix(self) -> &'static str {
         match self {
             Self::List => "list",
             Self::Create => "create",
@@ -82,80 +80,79 @@ impl Action {
     }
 }
 
-/// The content types of patches; custom resources know no strategic merge.
-const PATCHES: [&str; 4] = [
+/// Custom resources do not support strategic merge patches.
+const PATCH_TYPES: [&str; 4] = [
     "application/apply-patch+yaml",
     "application/json-patch+json",
     "application/merge-patch+json",
     "application/strategic-merge-patch+json",
 ];
 
-/// What an operation is about.
+/// The resource or subresource that an operation acts on.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Subject<'r> {
-    /// The resource.
+pub(super) struct Target<'r> {
     pub(super) resource: &'r Resource,
-    /// Its subresource.
-    pub(super) part: Option<&'r Part>,
-    /// The name of the type of its objects.
+    pub(super) subresource: Option<&'r SubresourceInfo>,
+    /// The definition name of the resource's kind.
     pub(super) type_: &'r str,
-    /// Whether it is a custom resource.
     pub(super) is_custom: bool,
 }
 
-impl Subject<'_> {
-    /// The group, version and kind of what is sent and answered.
+impl Target<'_> {
+    /// The group, version and kind of the request and response.
     fn gvk(&self) -> (&str, &str, &str) {
         let resource = self.resource;
-        let part = self.part;
-        let (group, version) = part.and_then(|part| part.api).unwrap_or((&resource.group, &resource.version));
-        (group, version, part.and_then(|part| part.kind).unwrap_or(&resource.kind))
+        let subresource = self.subresource;
+        let (group, version) = subresource
+            .and_then(|subresource| subresource.group_version)
+            .unwrap_or((&resource.group, &resource.version));
+        (group, version, subresource.and_then(|subresource| subresource.kind).unwrap_or(&resource.kind))
     }
 
-    /// The type of what is sent and answered.
+    /// The definition name of the request and response.
     fn type_name(&self) -> Option<String> {
-        if self.part.is_none_or(|part| part.kind.is_none()) {
+        if self.subresource.is_none_or(|subresource| subresource.kind.is_none()) {
             return Some(self.type_.to_owned());
         }
         let (group, version, kind) = self.gvk();
-        name_of(&if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") }, kind)
+        kind_definition_name(&if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") }, kind)
     }
 }
 
 /// One operation, in the form of version 3.
-pub(super) fn operation(subject: Subject<'_>, action: Action, scope: &str) -> Value {
-    let (group, version, kind) = subject.gvk();
-    let resource = subject.resource;
-    let group_word = group_word(&resource.group);
-    let part: String = subject.part.map(|part| capital(part.name)).unwrap_or_default();
+pub(super) fn operation(target: Target<'_>, action: Action, scope: &str) -> Value {
+    let (group, version, kind) = target.gvk();
+    let resource = target.resource;
+    let group_name = camel_case_group(&resource.group);
+    let subresource: String = target.subresource.map(|subresource| capitalize(subresource.name)).unwrap_or_default();
     let id = format!(
-        "{}{}{}{scope}{}{part}",
-        action.word(),
-        capital(&group_word),
-        capital(&resource.version),
+        "{}{}{}{scope}{}{subresource}",
+        action.id_prefix(),
+        capitalize(&group_name),
+        capitalize(&resource.version),
         resource.kind
     );
     let mut operation = Map::new();
-    operation.insert("description".into(), format!("{} {}", action.word(), described(&subject)).into());
+    operation.insert("description".into(), format!("{} {}", action.id_prefix(), describe(&target)).into());
     operation.insert("operationId".into(), id.into());
-    operation.insert("tags".into(), json!([format!("{group_word}_{}", resource.version)]));
+    operation.insert("tags".into(), json!([format!("{group_name}_{}", resource.version)]));
     operation.insert("x-kubernetes-action".into(), action.name().into());
     operation.insert("x-kubernetes-group-version-kind".into(), gvk(group, version, kind));
     let parameters: Vec<_> = action.parameters().iter().map(|(name, type_)| query(name, type_)).collect();
     if !parameters.is_empty() {
         operation.insert("parameters".into(), parameters.into());
     }
-    if let Some(body) = body(&subject, action) {
+    if let Some(body) = body(&target, action) {
         operation.insert("requestBody".into(), body);
     }
-    let answer = match action {
-        Action::List => Some(format!("{}List", subject.type_)),
+    let response_type = match action {
+        Action::List => Some(format!("{}List", target.type_)),
         Action::DeleteCollection | Action::Delete => Some(meta("Status")),
         Action::Connect => None,
-        _ => subject.type_name(),
+        _ => target.type_name(),
     };
-    let content = match answer {
-        Some(name) => json!({"application/json": {"schema": Flavor::Three.reference(&name)}}),
+    let content = match response_type {
+        Some(name) => json!({"application/json": {"schema": OpenApiVersion::V3.reference(&name)}}),
         None => json!({"*/*": {"schema": {"type": "string"}}}),
     };
     let responses = json!({"200": {"description": "OK", "content": content}, "401": {"description": "Unauthorized"}});
@@ -163,22 +160,22 @@ pub(super) fn operation(subject: Subject<'_>, action: Action, scope: &str) -> Va
     Value::Object(operation)
 }
 
-fn described(subject: &Subject<'_>) -> String {
-    match subject.part {
-        Some(part) => format!("{} of the specified {}", part.name, subject.resource.kind),
-        None => format!("objects of kind {}", subject.resource.kind),
+fn describe(target: &Target<'_>) -> String {
+    match target.subresource {
+        Some(subresource) => format!("{} of the specified {}", subresource.name, target.resource.kind),
+        None => format!("objects of kind {}", target.resource.kind),
     }
 }
 
-fn body(subject: &Subject<'_>, action: Action) -> Option<Value> {
-    let reference = |name: &str| json!({"schema": Flavor::Three.reference(name)});
+fn body(target: &Target<'_>, action: Action) -> Option<Value> {
+    let reference = |name: &str| json!({"schema": OpenApiVersion::V3.reference(name)});
     Some(match action {
         Action::Create | Action::Update => {
-            json!({"required": true, "content": {"*/*": reference(&subject.type_name()?)}})
+            json!({"required": true, "content": {"*/*": reference(&target.type_name()?)}})
         }
         Action::Delete | Action::DeleteCollection => json!({"content": {"*/*": reference(&meta("DeleteOptions"))}}),
         Action::Patch => {
-            let known = PATCHES.iter().filter(|name| !subject.is_custom || !name.contains("strategic"));
+            let known = PATCH_TYPES.iter().filter(|name| !target.is_custom || !name.contains("strategic"));
             let content: Map<_, _> =
                 known.map(|name| ((*name).to_owned(), json!({"schema": {"type": "object"}}))).collect();
             json!({"required": true, "content": content})
@@ -193,13 +190,13 @@ pub(super) fn query(name: &str, type_: &str) -> Value {
 }
 
 /// `core`, `apps`, `rbacAuthorization`: a group as operation ids and tags spell it.
-pub(super) fn group_word(group: &str) -> String {
-    let mut parts = group.trim_end_matches(".k8s.io").split('.').filter(|part| !part.is_empty());
+pub(super) fn camel_case_group(group: &str) -> String {
+    let mut parts = group.trim_end_matches(".k8s.io").split('.').filter(|subresource| !subresource.is_empty());
     let first = parts.next().unwrap_or("core");
-    parts.fold(first.to_owned(), |word, part| word + &capital(part))
+    parts.fold(first.to_owned(), |word, subresource| word + &capitalize(subresource))
 }
 
-fn capital(word: &str) -> String {
-    let mut letters = word.chars();
-    letters.next().map_or_else(String::new, |first| first.to_ascii_uppercase().to_string() + letters.as_str())
+fn capitalize(word: &str) -> String {
+    let mut chars = word.chars();
+    chars.next().map_or_else(String::new, |first| first.to_ascii_uppercase().to_string() + chars.as_str())
 }

@@ -1,31 +1,36 @@
-//! The paths of a resource: where its objects are, and what may be done there.
+//! The OpenAPI paths of a resource and their operations.
 
 use serde_json::{Map, Value, json};
 
-use crate::discovery::{Part, Resource};
-use podlab_model::api_types::{Fields, Shape, Type};
+use crate::discovery::{Resource, SubresourceInfo};
+use podlab_model::api_types::{Cardinality, Fields, Type};
 
-use super::operation::{Action, Subject, operation, query};
+use super::operation::{Action, Target, operation, query};
 
 /// Adds the paths of a resource to `paths`, in the form of version 3.
 pub(super) fn add(resource: &Resource, type_: &str, is_custom: bool, paths: &mut Map<String, Value>) {
-    let subject = Subject { resource, part: None, type_, is_custom };
+    let target = Target { resource, subresource: None, type_, is_custom };
     let prefix = if resource.group.is_empty() { "/api" } else { "/apis" };
     let base = format!("{prefix}/{}", resource.api_version());
     let collection = if resource.is_namespaced {
         if resource.verbs.contains(&"list") {
-            let everywhere = json!({"get": everywhere(subject), "parameters": [pretty()]});
-            paths.insert(format!("{base}/{}", resource.plural), everywhere);
+            let path_item = json!({"get": list_all_namespaces(target), "parameters": [pretty()]});
+            paths.insert(format!("{base}/{}", resource.plural), path_item);
         }
         format!("{base}/namespaces/{{namespace}}/{}", resource.plural)
     } else {
         format!("{base}/{}", resource.plural)
     };
-    insert(paths, subject, &collection, COLLECTION);
-    insert(paths, subject, &format!("{collection}/{{name}}"), OBJECT);
-    for part in &resource.parts {
-        let verbs = if is_stream(part) { STREAM } else { PART };
-        insert(paths, Subject { part: Some(part), ..subject }, &format!("{collection}/{{name}}/{}", part.name), verbs);
+    insert(paths, target, &collection, COLLECTION);
+    insert(paths, target, &format!("{collection}/{{name}}"), OBJECT);
+    for subresource in &resource.subresources {
+        let verbs = if is_stream(subresource) { STREAM } else { SUBRESOURCE };
+        insert(
+            paths,
+            Target { subresource: Some(subresource), ..target },
+            &format!("{collection}/{{name}}/{}", subresource.name),
+            verbs,
+        );
     }
 }
 
@@ -43,7 +48,7 @@ const OBJECT: &[Row] = &[
     ("patch", "patch", Action::Patch),
     ("delete", "delete", Action::Delete),
 ];
-const PART: &[Row] = &[
+const SUBRESOURCE: &[Row] = &[
     ("get", "get", Action::Get),
     ("put", "update", Action::Update),
     ("patch", "patch", Action::Patch),
@@ -57,33 +62,32 @@ const STREAM: &[Row] = &[
     ("delete", "delete", Action::Connect),
 ];
 
-fn is_stream(part: &Part) -> bool {
-    part.kind.is_some_and(|kind| kind.ends_with("Options"))
+fn is_stream(subresource: &SubresourceInfo) -> bool {
+    subresource.kind.is_some_and(|kind| kind.ends_with("Options"))
 }
 
 fn scope(resource: &Resource) -> &'static str {
     if resource.is_namespaced { "Namespaced" } else { "" }
 }
 
-/// The list of the objects of all namespaces.
-fn everywhere(subject: Subject<'_>) -> Value {
-    let mut list = operation(subject, Action::List, "");
+fn list_all_namespaces(target: Target<'_>) -> Value {
+    let mut list = operation(target, Action::List, "");
     if let Some(Value::String(id)) = list.get_mut("operationId") {
         id.push_str("ForAllNamespaces");
     }
     list
 }
 
-fn insert(paths: &mut Map<String, Value>, subject: Subject<'_>, path: &str, rows: &[Row]) {
-    let resource = subject.resource;
+fn insert(paths: &mut Map<String, Value>, target: Target<'_>, path: &str, rows: &[Row]) {
+    let resource = target.resource;
     let mut item = Map::new();
     for (method, verb, action) in rows {
-        let is_known = match subject.part {
-            Some(part) => part.verbs.contains(verb),
+        let is_known = match target.subresource {
+            Some(subresource) => subresource.verbs.contains(verb),
             None => resource.verbs.contains(verb),
         };
         if is_known {
-            item.insert((*method).into(), operation(subject, *action, scope(resource)));
+            item.insert((*method).into(), operation(target, *action, scope(resource)));
         }
     }
     if item.is_empty() {
@@ -95,7 +99,7 @@ fn insert(paths: &mut Map<String, Value>, subject: Subject<'_>, path: &str, rows
             parameters.push(json!({"name": name, "in": "path", "required": true, "schema": {"type": "string"}}));
         }
     }
-    parameters.extend(subject.part.into_iter().flat_map(options));
+    parameters.extend(target.subresource.into_iter().flat_map(options));
     parameters.push(pretty());
     item.insert("parameters".into(), parameters.into());
     paths.insert(path.to_owned(), Value::Object(item));
@@ -106,14 +110,18 @@ fn pretty() -> Value {
 }
 
 /// The query parameters of a stream: the fields of its options.
-fn options(part: &Part) -> Vec<Value> {
-    let kind = if part.name == "log" { Some("PodLogOptions") } else { part.kind.filter(|_| is_stream(part)) };
+fn options(subresource: &SubresourceInfo) -> Vec<Value> {
+    let kind = if subresource.name == "log" {
+        Some("PodLogOptions")
+    } else {
+        subresource.kind.filter(|_| is_stream(subresource))
+    };
     let fields = Fields::get();
-    let message = kind.and_then(|kind| fields.of_kind("v1", kind)).and_then(|id| fields.message(id));
+    let message = kind.and_then(|kind| fields.message_for_kind("v1", kind)).and_then(|id| fields.message(id));
     let known = message.into_iter().flat_map(|message| &message.fields);
     let parameters = known.filter_map(|field| {
-        let type_ = match (field.type_, field.shape) {
-            (_, Shape::Map) => return None,
+        let type_ = match (field.type_, field.cardinality) {
+            (_, Cardinality::Map) => return None,
             (Type::Bool, _) => "boolean",
             (Type::Int | Type::Long, _) => "integer",
             _ => "string",

@@ -1,4 +1,4 @@
-//! The document of version 2: everything in one, as JSON.
+//! The OpenAPI v2 (Swagger) document for the whole API, as JSON.
 
 use std::sync::OnceLock;
 
@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 
 use crate::discovery::{Catalog, GIT_VERSION};
 
-use super::definitions::{self, Flavor};
+use super::definitions::{self, OpenApiVersion};
 use super::document::Document;
 use super::paths;
 
@@ -17,13 +17,12 @@ pub fn swagger() -> &'static Document {
     DOCUMENT.get_or_init(|| Document::new(&value()))
 }
 
-/// The document.
 pub(super) fn value() -> Value {
     let catalog = Catalog::built_in();
     let mut paths = Map::new();
     for (_, _, resources) in catalog.versions() {
         for resource in resources {
-            if let Some(name) = definitions::name_of(&resource.api_version(), &resource.kind) {
+            if let Some(name) = definitions::kind_definition_name(&resource.api_version(), &resource.kind) {
                 paths::add(resource, &name, false, &mut paths);
             }
         }
@@ -31,8 +30,8 @@ pub(super) fn value() -> Value {
     json!({
         "swagger": "2.0",
         "info": {"title": "Kubernetes", "version": GIT_VERSION},
-        "paths": paths.into_iter().map(|(path, item)| (path, converted_item(item))).collect::<Map<_, _>>(),
-        "definitions": definitions::definitions(Flavor::Swagger, catalog),
+        "paths": paths.into_iter().map(|(path, item)| (path, path_item_to_v2(item))).collect::<Map<_, _>>(),
+        "definitions": definitions::definitions(OpenApiVersion::V2, catalog),
         "securityDefinitions": {
             "BearerToken": {
                 "type": "apiKey", "description": "Bearer Token authentication", "name": "authorization", "in": "header",
@@ -42,8 +41,7 @@ pub(super) fn value() -> Value {
     })
 }
 
-/// A path of version 3 in the form of version 2.
-fn converted_item(item: Value) -> Value {
+fn path_item_to_v2(item: Value) -> Value {
     let Value::Object(item) = item else { return item };
     let converted = item.into_iter().map(|(key, value)| {
         let value = if key == "parameters" { parameters(value) } else { operation(value) };
@@ -59,7 +57,7 @@ fn operation(operation: Value) -> Value {
         let content = body.get("content").and_then(Value::as_object);
         let schema = content.and_then(|content| content.values().next()).and_then(|one| one.get("schema"));
         let is_required = body.get("required").cloned().unwrap_or(Value::Bool(false));
-        let schema = swaggered(schema.cloned().unwrap_or_default());
+        let schema = schema_to_v2(schema.cloned().unwrap_or_default());
         let consumed: Vec<_> = content.into_iter().flat_map(|content| content.keys().cloned()).collect();
         operation.insert("consumes".into(), consumed.into());
         list.push(json!({"name": "body", "in": "body", "required": is_required, "schema": schema}));
@@ -72,14 +70,14 @@ fn operation(operation: Value) -> Value {
             let schema =
                 content.as_object().and_then(|content| content.values().next()).and_then(|one| one.get("schema"));
             if let Some(schema) = schema {
-                response.insert("schema".into(), swaggered(schema.clone()));
+                response.insert("schema".into(), schema_to_v2(schema.clone()));
             }
         }
     }
     Value::Object(operation)
 }
 
-/// Parameters with their type beside their name.
+/// In v2 a parameter's type is inline instead of under `schema`.
 fn parameters(list: Value) -> Value {
     let Value::Array(list) = list else { return list };
     let flat = list.into_iter().map(|parameter| {
@@ -92,8 +90,9 @@ fn parameters(list: Value) -> Value {
     Value::Array(flat.collect())
 }
 
-/// A schema of a body or an answer: a reference, or a bare type.
-fn swaggered(schema: Value) -> Value {
-    let name = schema.get("$ref").and_then(Value::as_str).and_then(|text| text.strip_prefix(Flavor::Three.prefix()));
-    name.map_or(schema.clone(), |name| Flavor::Swagger.reference(name))
+/// Converts a request or response schema, which is a reference or a plain type.
+fn schema_to_v2(schema: Value) -> Value {
+    let name =
+        schema.get("$ref").and_then(Value::as_str).and_then(|text| text.strip_prefix(OpenApiVersion::V3.prefix()));
+    name.map_or(schema.clone(), |name| OpenApiVersion::V2.reference(name))
 }

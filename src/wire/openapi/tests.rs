@@ -1,4 +1,4 @@
-//! What clients look up in the documents.
+//! Tests of the OpenAPI documents.
 
 use serde_json::{Value, json};
 
@@ -34,7 +34,7 @@ fn references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
 }
 
 #[test]
-fn no_reference_leads_nowhere() {
+fn every_reference_resolves() {
     let mut documents: Vec<Value> =
         Documents::built_in().index()["paths"].as_object().unwrap().keys().map(|path| read(path)).collect();
     documents.push(serde_json::from_slice(&swagger().body).unwrap());
@@ -60,10 +60,10 @@ fn every_resource_has_a_path_with_its_kind_and_a_schema_of_that_kind() {
             let kind = json!({"group": group.name, "version": version, "kind": resource.kind});
             assert!(methods.values().any(|method| method["x-kubernetes-group-version-kind"] == kind), "{path}");
             let schemas = document["components"]["schemas"].as_object().unwrap();
-            let is_it = |schema: &Value| {
+            let has_kind = |schema: &Value| {
                 schema["x-kubernetes-group-version-kind"].as_array().is_some_and(|all| all.contains(&kind))
             };
-            assert!(schemas.values().any(is_it), "{kind}");
+            assert!(schemas.values().any(has_kind), "{kind}");
         }
     }
 }

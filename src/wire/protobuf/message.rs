@@ -1,13 +1,13 @@
-//! A message as a JSON object, by the table of fields.
+//! Table-driven decoding of a protobuf message to a JSON object.
 //!
-//! What Go leaves out of its JSON is left out here: Go's messages carry every field that is no pointer, zero or not, and
-//! `omitempty` drops the zeros again. A zero behind a pointer (`replicas: 0`) stays.
+//! Go encodes every non-pointer field in protobuf, even if zero, while `omitempty` drops the zeros from JSON; this decoder
+//! drops them too. A zero behind a pointer (`replicas: 0`) stays.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::{Map, Number, Value};
 
-use podlab_model::api_types::{Field, Fields, MessageId, Shape, Type};
+use podlab_model::api_types::{Cardinality, Field, Fields, MessageId, Type};
 
 use super::error::DecodeError;
 use super::reader::{self, Payload, Reader};
@@ -26,7 +26,7 @@ pub(super) fn read(
     let context = Context { fields, depth };
     let mut reader = Reader::new(bytes);
     while let Some((number, payload)) = reader.next_field()? {
-        // Fields of newer versions are passed over, as in Go.
+        // Unknown fields are skipped, as in Go.
         let Some(field) = known.iter().find(|field| field.number == number) else { continue };
         match field.json {
             None => context.inline(field, payload, object)?,
@@ -43,7 +43,7 @@ struct Context<'f> {
 }
 
 impl Context<'_> {
-    /// A message whose fields stand among those of the one around it.
+    /// Decodes an inlined struct into the enclosing object.
     fn inline(self, field: &Field, payload: Payload<'_>, object: &mut Map<String, Value>) -> Result<(), DecodeError> {
         match (field.type_, payload) {
             (Type::Message(id), Payload::Bytes(bytes)) => read(self.fields, id, bytes, self.depth, object),
@@ -58,22 +58,22 @@ impl Context<'_> {
         payload: Payload<'_>,
         object: &mut Map<String, Value>,
     ) -> Result<(), DecodeError> {
-        match field.shape {
-            Shape::Single => {
+        match field.cardinality {
+            Cardinality::Single => {
                 let value = self.value(field.type_, name, payload)?;
-                if value.is_null() || (is_zero(&value) && !field.is_pointer && !field.is_always) {
+                if value.is_null() || (is_zero(&value) && !field.is_pointer && !field.is_always_serialized) {
                     object.remove(name);
                 } else {
                     object.insert(name.into(), value);
                 }
             }
-            Shape::List => {
+            Cardinality::List => {
                 let list = object.entry(name).or_insert_with(|| Value::Array(Vec::new()));
                 if let Some(list) = list.as_array_mut() {
                     self.append(field.type_, name, payload, list)?;
                 }
             }
-            Shape::Map => {
+            Cardinality::Map => {
                 let (key, value) = self.entry(field.type_, name, payload)?;
                 let map = object.entry(name).or_insert_with(|| Value::Object(Map::new()));
                 if let Some(map) = map.as_object_mut() {

@@ -1,7 +1,7 @@
-//! Protobuf request bodies as JSON: kubectl's `create deployment` and Go's typed clients send nothing else.
+//! Decoding of protobuf request bodies to JSON. `kubectl create deployment` and Go's typed clients send only protobuf.
 //!
-//! A body is `k8s\0`, then a `runtime.Unknown` around the object. What comes out is the JSON that Go would have written
-//! for the same object, so that both forms of a request lead to the same stored object. Answers are always JSON.
+//! A body is `k8s\0` followed by a `runtime.Unknown` envelope. The result is the JSON that Go would write for the same object,
+//! so that both encodings store the same object. Responses are never protobuf.
 //!
 //! Source: `apimachinery/pkg/runtime/serializer/protobuf/protobuf.go`, `apimachinery/pkg/runtime/types.go`.
 
@@ -21,19 +21,17 @@ use reader::{Payload, Reader};
 
 use podlab_model::api_types::Fields;
 
-/// The content type of these bodies.
 pub const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
 
-/// The bytes with which every body begins.
 const MAGIC: &[u8] = b"k8s\0";
 
-/// How many messages may stand inside each other; no kind of the API comes near, schemas of custom resources may.
+/// Message nesting limit. Only CRD schemas can come close to it.
 const DEPTH_MAX: usize = 64;
 
 /// The JSON form of the object in `body`, with its `apiVersion` and `kind`.
 ///
 /// # Errors
-/// When the body is no protobuf message of Kubernetes, is cut short, or holds a kind without a known form.
+/// If the body is not a Kubernetes protobuf message, is truncated, or has an unknown kind.
 pub fn decode(body: &[u8]) -> Result<Value, DecodeError> {
     decode_at(body, DEPTH_MAX)
 }
@@ -55,7 +53,7 @@ fn decode_at(body: &[u8], depth: usize) -> Result<Value, DecodeError> {
     let fields = Fields::get();
     let unknown =
         || DecodeError::UnknownKind { api_version: envelope.api_version.clone(), kind: envelope.kind.clone() };
-    let id = fields.of_kind(&envelope.api_version, &envelope.kind).ok_or_else(unknown)?;
+    let id = fields.message_for_kind(&envelope.api_version, &envelope.kind).ok_or_else(unknown)?;
     let mut object = Map::new();
     object.insert("kind".into(), Value::String(envelope.kind.clone()));
     object.insert("apiVersion".into(), Value::String(envelope.api_version.clone()));

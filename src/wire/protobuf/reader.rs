@@ -1,10 +1,10 @@
-//! The wire format: tags, varints, lengths.
+//! The protobuf wire format: tags, varints and length-delimited fields.
 //!
 //! Source: <https://protobuf.dev/programming-guides/encoding/>.
 
 use super::error::DecodeError;
 
-/// What a field carries.
+/// The raw value of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Payload<'b> {
     /// Wire type 0.
@@ -18,7 +18,7 @@ pub(super) enum Payload<'b> {
 }
 
 impl Payload<'_> {
-    /// The error of a field that carries this.
+    /// The error for a field that should have another wire type.
     pub(super) const fn unexpected(self, field: &'static str) -> DecodeError {
         let wire_type = match self {
             Self::Varint(_) => 0,
@@ -41,14 +41,13 @@ impl<'b> Reader<'b> {
         Self { rest: bytes }
     }
 
-    /// Whether everything has been read.
     pub(super) const fn is_done(&self) -> bool {
         self.rest.is_empty()
     }
 
     /// The next field with its number.
     ///
-    /// Groups, which proto2 had before messages, are refused: no message of Kubernetes has one.
+    /// proto2 groups are rejected: no Kubernetes message uses them.
     pub(super) fn next_field(&mut self) -> Result<Option<(u32, Payload<'b>)>, DecodeError> {
         if self.rest.is_empty() {
             return Ok(None);
@@ -75,7 +74,7 @@ impl<'b> Reader<'b> {
         let mut value = 0;
         for shift in (0..64).step_by(7) {
             let [byte] = self.array()?;
-            // Of the tenth byte only one bit has room; Go drops the others too.
+            // Only one bit of the tenth byte fits; Go drops the others too.
             value |= u64::from(byte & 0x7f) << shift;
             if byte < 0x80 {
                 return Ok(value);

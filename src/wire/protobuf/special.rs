@@ -1,4 +1,4 @@
-//! The types whose JSON form is not that of a message: times, quantities, raw JSON, unions.
+//! Decoding of protobuf types with a custom JSON form: times, quantities, raw JSON and unions.
 //!
 //! Sources: `apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go`, `pkg/util/intstr`, `pkg/api/resource`,
 //! `apiextensions-apiserver/pkg/apis/apiextensions/v1/marshal.go`.
@@ -23,12 +23,12 @@ pub(super) fn read(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) -
         "RawExtension" => raw(bytes).and_then(|raw| extension(raw, depth)),
         "JSONSchemaPropsOrArray" | "JSONSchemaPropsOrStringArray" => schema_or_list(fields, id, bytes, depth),
         "JSONSchemaPropsOrBool" => schema_or_bool(fields, id, bytes, depth),
-        _ if fields.message(id).is_some_and(|message| message.is_texts) => texts(bytes),
+        _ if fields.message(id).is_some_and(|message| message.is_string_list) => string_list(bytes),
         _ => return None,
     })
 }
 
-/// Bytes as JSON; none are `null`.
+/// Empty input gives `null`.
 pub(super) fn json(bytes: &[u8]) -> Result<Value, DecodeError> {
     if bytes.is_empty() {
         return Ok(Value::Null);
@@ -36,22 +36,22 @@ pub(super) fn json(bytes: &[u8]) -> Result<Value, DecodeError> {
     serde_json::from_slice(bytes).map_err(|error| DecodeError::Json(error.to_string()))
 }
 
-/// The number of a field; Go's decoders take any other wire type amiss, so does this one.
-fn number(payload: Payload<'_>, field: &'static str) -> Result<i64, DecodeError> {
+/// Any other wire type is an error, as in Go.
+fn expect_varint(payload: Payload<'_>, field: &'static str) -> Result<i64, DecodeError> {
     match payload {
         Payload::Varint(bits) => Ok(bits.cast_signed()),
         other => Err(other.unexpected(field)),
     }
 }
 
-fn bytes_of<'b>(payload: Payload<'b>, field: &'static str) -> Result<&'b [u8], DecodeError> {
+fn expect_bytes<'b>(payload: Payload<'b>, field: &'static str) -> Result<&'b [u8], DecodeError> {
     match payload {
         Payload::Bytes(bytes) => Ok(bytes),
         other => Err(other.unexpected(field)),
     }
 }
 
-/// Seconds and nanoseconds; no bytes are the zero time, which JSON leaves out.
+/// An empty message is Go's zero time, which JSON omits.
 fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     if bytes.is_empty() {
         return Ok(Value::Null);
@@ -60,8 +60,8 @@ fn time(bytes: &[u8], has_micros: bool) -> Result<Value, DecodeError> {
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {
-            1 => seconds = number(payload, "Seconds")?,
-            2 => nanos = number(payload, "Nanos")?,
+            1 => seconds = expect_varint(payload, "Seconds")?,
+            2 => nanos = expect_varint(payload, "Nanos")?,
             _ => {}
         }
     }
@@ -79,7 +79,7 @@ fn quantity(bytes: &[u8]) -> Result<Value, DecodeError> {
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         if field == 1 {
-            text = reader::text(bytes_of(payload, "String_")?);
+            text = reader::text(expect_bytes(payload, "String_")?);
         }
     }
     Ok(Value::String(text))
@@ -90,28 +90,28 @@ fn int_or_string(bytes: &[u8]) -> Result<Value, DecodeError> {
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {
-            1 => is_text = number(payload, "Type")? == 1,
-            2 => int = number(payload, "IntVal")? as i32,
-            3 => text = reader::text(bytes_of(payload, "StrVal")?),
+            1 => is_text = expect_varint(payload, "Type")? == 1,
+            2 => int = expect_varint(payload, "IntVal")? as i32,
+            3 => text = reader::text(expect_bytes(payload, "StrVal")?),
             _ => {}
         }
     }
     Ok(if is_text { Value::String(text) } else { Value::from(int) })
 }
 
-/// The one field of a message around bytes.
+/// The `Raw` field of a message that wraps bytes.
 fn raw(bytes: &[u8]) -> Result<&[u8], DecodeError> {
     let mut raw: &[u8] = &[];
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         if field == 1 {
-            raw = bytes_of(payload, "Raw")?;
+            raw = expect_bytes(payload, "Raw")?;
         }
     }
     Ok(raw)
 }
 
-/// An object inside an object: JSON, or a whole body of its own.
+/// A `RawExtension` holds JSON or a nested protobuf envelope.
 fn extension(raw: &[u8], depth: usize) -> Result<Value, DecodeError> {
     if raw.starts_with(super::MAGIC) {
         return super::decode_at(raw, depth.checked_sub(1).ok_or(DecodeError::TooDeep)?);
@@ -119,13 +119,13 @@ fn extension(raw: &[u8], depth: usize) -> Result<Value, DecodeError> {
     json(raw)
 }
 
-/// A list of texts with a name of its own: `ExtraValue`, `Verbs`.
-fn texts(bytes: &[u8]) -> Result<Value, DecodeError> {
+/// A named `[]string` type: `ExtraValue`, `Verbs`.
+fn string_list(bytes: &[u8]) -> Result<Value, DecodeError> {
     let mut list = Vec::new();
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         if field == 1 {
-            list.push(Value::String(reader::text(bytes_of(payload, "Items")?)));
+            list.push(Value::String(reader::text(expect_bytes(payload, "Items")?)));
         }
     }
     Ok(Value::Array(list))
@@ -142,7 +142,7 @@ fn schema_or_list(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) ->
     let (mut single, mut list) = (Value::Null, Vec::new());
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
-        let bytes = bytes_of(payload, "Schema")?;
+        let bytes = expect_bytes(payload, "Schema")?;
         match field {
             1 => single = schema(fields, id, bytes, depth)?,
             2 if id.1 == "JSONSchemaPropsOrStringArray" => list.push(Value::String(reader::text(bytes))),
@@ -159,8 +159,8 @@ fn schema_or_bool(fields: &Fields, id: MessageId, bytes: &[u8], depth: usize) ->
     let mut reader = Reader::new(bytes);
     while let Some((field, payload)) = reader.next_field()? {
         match field {
-            1 => allows = number(payload, "Allows")? != 0,
-            2 => single = Some(schema(fields, id, bytes_of(payload, "Schema")?, depth)?),
+            1 => allows = expect_varint(payload, "Allows")? != 0,
+            2 => single = Some(schema(fields, id, expect_bytes(payload, "Schema")?, depth)?),
             _ => {}
         }
     }

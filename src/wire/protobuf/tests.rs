@@ -1,5 +1,5 @@
-//! Bodies of a real kubectl (1.33), each with what the same command writes under `--dry-run=client -o json` (without its
-//! nulls), which is Go's own JSON of the same object; then bodies that nobody sends on purpose.
+//! Tests of protobuf decoding: bodies recorded from kubectl 1.33, compared with the output of the same command under
+//! `--dry-run=client -o json` (without nulls), and malformed bodies.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -61,7 +61,7 @@ fn a_zero_behind_a_pointer_stays_and_any_other_goes() {
 }
 
 #[test]
-fn times_are_calendar_times_and_no_time_is_absent() {
+fn times_decode_to_rfc3339_and_zero_times_are_omitted() {
     let time = [number(1, 2_005_050_320), number(2, 1_000_999)].concat();
     let lease = [field(4, &time), field(3, &[])].concat();
     let read = decode(&body("coordination.k8s.io/v1", "Lease", &field(2, &lease))).unwrap();
@@ -71,7 +71,7 @@ fn times_are_calendar_times_and_no_time_is_absent() {
 }
 
 #[test]
-fn kinds_of_every_version_stand_in_meta() {
+fn shared_kinds_resolve_to_meta() {
     let read = decode(&body("v1", "DeleteOptions", &number(1, 0))).unwrap();
     assert_eq!(read, json!({"kind": "DeleteOptions", "apiVersion": "v1", "gracePeriodSeconds": 0}));
 }
@@ -103,7 +103,7 @@ fn schemas_of_custom_resources_keep_their_unions() {
 }
 
 #[test]
-fn what_is_no_body_is_refused_in_gos_words() {
+fn invalid_bodies_give_go_errors() {
     let text = |body: &[u8]| decode(body).unwrap_err().to_string();
     let prefix = "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]";
     assert_eq!(text(b"{}"), prefix);

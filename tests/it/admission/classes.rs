@@ -1,12 +1,12 @@
-//! What objects are given by the classes that they name, and by the node that they land on.
+//! Admission defaults from RuntimeClasses, IngressClasses and node topology labels.
 
-use super::{apply, ready, wait};
+use super::{apply, booted_cluster, wait};
 use crate::ha::kubectl;
 
 #[test]
 fn classes_come_into_what_names_them() {
-    let mut cluster = ready();
-    let said = apply(
+    let mut cluster = booted_cluster();
+    let output = apply(
         &mut cluster,
         "apiVersion: node.k8s.io/v1
 kind: RuntimeClass
@@ -21,7 +21,7 @@ metadata: {name: nginx, annotations: {ingressclass.kubernetes.io/is-default-clas
 spec: {controller: k8s.io/ingress-nginx}
 ",
     );
-    assert_eq!(said.lines().filter(|line| line.ends_with(" created")).count(), 2, "{said}");
+    assert_eq!(output.lines().filter(|line| line.ends_with(" created")).count(), 2, "{output}");
     let pod = |name: &str, class: &str, more: &str| {
         format!(
             "apiVersion: v1
@@ -39,18 +39,18 @@ spec: {{runtimeClassName: {class}, containers: [{{name: c, image: nginx}}]{more}
         "conflict: runtimeClass.scheduling.nodeSelector[sandbox] = yes; pod.spec.nodeSelector[sandbox] = no\n"
     ));
     assert_eq!(apply(&mut cluster, &pod("a", "sandboxed", "")), "pod/a created\n");
-    let said = kubectl(&mut cluster, "get pod a -o jsonpath='{.spec.overhead.cpu} {.spec.nodeSelector.sandbox}'");
-    assert_eq!(said, "250m yes");
+    let output = kubectl(&mut cluster, "get pod a -o jsonpath='{.spec.overhead.cpu} {.spec.nodeSelector.sandbox}'");
+    assert_eq!(output, "250m yes");
     kubectl(&mut cluster, "create ingress shop --rule=a.b/=x:80");
     assert_eq!(kubectl(&mut cluster, "get ingress shop -o jsonpath='{.spec.ingressClassName}'"), "nginx");
 }
 
 #[test]
 fn a_pod_carries_the_zone_of_its_node() {
-    let mut cluster = ready();
+    let mut cluster = booted_cluster();
     kubectl(&mut cluster, "label nodes --all topology.kubernetes.io/zone=a");
     kubectl(&mut cluster, "run web --image=nginx");
     wait(&mut cluster, 2);
-    let said = kubectl(&mut cluster, "get pod web -o jsonpath='{.metadata.labels}'");
-    assert_eq!(said, "{\"run\":\"web\",\"topology.kubernetes.io/zone\":\"a\"}");
+    let output = kubectl(&mut cluster, "get pod web -o jsonpath='{.metadata.labels}'");
+    assert_eq!(output, "{\"run\":\"web\",\"topology.kubernetes.io/zone\":\"a\"}");
 }

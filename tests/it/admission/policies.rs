@@ -1,12 +1,12 @@
-//! Policies in CEL, which refuse, warn, or change what is created.
+//! Tests of ValidatingAdmissionPolicy and MutatingAdmissionPolicy.
 
-use super::{apply, ready, wait};
-use crate::ha::{kubectl, kubectl_reading};
+use super::{apply, booted_cluster, wait};
+use crate::ha::{kubectl, kubectl_with_stdin};
 
 #[test]
 fn a_policy_in_cel_denies_warns_and_takes_parameters() {
-    let mut cluster = ready();
-    let said = apply(
+    let mut cluster = booted_cluster();
+    let output = apply(
         &mut cluster,
         "apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -36,7 +36,7 @@ spec:
   paramRef: {name: limits, namespace: default, parameterNotFoundAction: Deny}
 ",
     );
-    assert_eq!(said.lines().filter(|line| line.ends_with(" created")).count(), 3, "{said}");
+    assert_eq!(output.lines().filter(|line| line.ends_with(" created")).count(), 3, "{output}");
     assert_eq!(
         kubectl(&mut cluster, "create deployment many --image=nginx --replicas=4"),
         "error: failed to create deployment: deployments.apps \"many\" is forbidden: ValidatingAdmissionPolicy 'few' with binding \
@@ -46,7 +46,7 @@ spec:
         "ValidatingAdmissionPolicy 'few' with binding 'few-here' denied request: failed expression: object.metadata.name != 'bad'\n"
     ));
     assert_eq!(kubectl(&mut cluster, "create deployment ok --image=nginx"), "deployment.apps/ok created\n");
-    // A scale is not a Deployment: nobody looks at it.
+    // The policy does not match the `scale` subresource.
     assert_eq!(kubectl(&mut cluster, "scale deployment ok --replicas=5"), "deployment.apps/ok scaled\n");
     kubectl(&mut cluster, "delete configmap limits");
     assert!(kubectl(&mut cluster, "create deployment lost --image=nginx").ends_with(
@@ -65,7 +65,7 @@ spec:
 }
 
 /// A policy that changes what is created, bound everywhere.
-fn mutating(name: &str, resources: &str, mutations: &str) -> String {
+fn mutating_policy(name: &str, resources: &str, mutations: &str) -> String {
     format!(
         "apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
@@ -85,7 +85,7 @@ spec: {{policyName: {name}}}
 
 #[test]
 fn a_mutating_policy_lays_a_configuration_over_what_is_created() {
-    let mut cluster = ready();
+    let mut cluster = booted_cluster();
     let sidecar = "  - patchType: ApplyConfiguration
     applyConfiguration:
       expression: >-
@@ -100,17 +100,17 @@ fn a_mutating_policy_lays_a_configuration_over_what_is_created() {
       expression: >-
         [JSONPatch{op: \"add\", path: \"/metadata/labels/\" + jsonpatch.escapeKey(\"example.com/env\"), value: \"test\"}]
 ";
-    let said = apply(&mut cluster, &mutating("sidecar", "pods", sidecar));
-    assert_eq!(said.lines().filter(|line| line.ends_with(" created")).count(), 2, "{said}");
+    let output = apply(&mut cluster, &mutating_policy("sidecar", "pods", sidecar));
+    assert_eq!(output.lines().filter(|line| line.ends_with(" created")).count(), 2, "{output}");
     assert_eq!(kubectl(&mut cluster, "run web --image=nginx"), "pod/web created\n");
     let path = "{.spec.containers[*].name} {.metadata.labels.team} {.metadata.labels.example\\.com/env} {.spec.containers[1].imagePullPolicy}";
-    let said = kubectl(&mut cluster, &format!("get pod web -o jsonpath='{path}'"));
-    assert_eq!(said, "web proxy kubernetes-admin test IfNotPresent");
+    let output = kubectl(&mut cluster, &format!("get pod web -o jsonpath='{path}'"));
+    assert_eq!(output, "web proxy kubernetes-admin test IfNotPresent");
 }
 
 #[test]
 fn a_mutating_policy_that_cannot_do_its_work_refuses() {
-    let mut cluster = ready();
+    let mut cluster = booted_cluster();
     let selector = "  - patchType: ApplyConfiguration
     applyConfiguration:
       expression: 'Object{spec: Object.spec{selector: Object.spec.selector{matchLabels: {\"a\": \"b\"}}}}'
@@ -119,19 +119,19 @@ fn a_mutating_policy_that_cannot_do_its_work_refuses() {
     applyConfiguration:
       expression: 'Object{spec: Object.specx{replicas: 1}}'
 ";
-    apply(&mut cluster, &mutating("whole", "deployments", selector));
+    apply(&mut cluster, &mutating_policy("whole", "deployments", selector));
     let denied = "error: failed to create deployment: policy 'whole' with binding 'whole-here' denied request: error applying patch: \
                   invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: .spec.selector\n";
     assert_eq!(kubectl(&mut cluster, "create deployment web --image=nginx"), denied);
     kubectl(&mut cluster, "delete mutatingadmissionpolicy whole");
-    apply(&mut cluster, &mutating("wrong", "deployments", wrong));
-    let said = kubectl(&mut cluster, "create deployment web --image=nginx");
+    apply(&mut cluster, &mutating_policy("wrong", "deployments", wrong));
+    let output = kubectl(&mut cluster, "create deployment web --image=nginx");
     assert!(
-        said.ends_with(
+        output.ends_with(
             "type mismatch: unexpected type name \"Object.specx\", expected \"Object.spec\", which matches field name path from root \
              Object type\n"
         ),
-        "{said}"
+        "{output}"
     );
     kubectl(
         &mut cluster,
@@ -142,7 +142,7 @@ fn a_mutating_policy_that_cannot_do_its_work_refuses() {
 
 #[test]
 fn a_policy_asks_what_the_user_may_do_and_is_told_what_is_wrong_with_it() {
-    let mut cluster = ready();
+    let mut cluster = booted_cluster();
     apply(
         &mut cluster,
         "apiVersion: admissionregistration.k8s.io/v1
@@ -191,7 +191,7 @@ kind: Deployment
 metadata: {name: web, labels: {prod: 'yes'}}
 spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: nginx}]}}}
 ";
-    let said = kubectl_reading(&mut cluster, "create --as ann -f -", Some(prod));
-    assert!(said.ends_with("with binding 'owners' denied request: only who may approve releases\n"), "{said}");
-    assert_eq!(kubectl_reading(&mut cluster, "create -f -", Some(prod)), "deployment.apps/web created\n");
+    let output = kubectl_with_stdin(&mut cluster, "create --as ann -f -", Some(prod));
+    assert!(output.ends_with("with binding 'owners' denied request: only who may approve releases\n"), "{output}");
+    assert_eq!(kubectl_with_stdin(&mut cluster, "create -f -", Some(prod)), "deployment.apps/web created\n");
 }

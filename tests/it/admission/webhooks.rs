@@ -1,17 +1,17 @@
-//! Webhooks that are Pods of the cluster.
+//! Tests of admission webhooks that run as Pods in the cluster.
 
 use podlab::cluster::Cluster;
 use podlab::engine::SimDuration;
 
-use super::{apply, ready, wait};
+use super::{apply, booted_cluster, wait};
 use crate::ha::kubectl;
 
-/// A guard with these rules in the namespace `guard`, half a minute after it was set up.
-fn guarded(rules: &str, webhooks: &str) -> Cluster {
-    let mut cluster = ready();
+/// Deploys a webhook server with `rules` in the namespace `guard`, waits 30 s and applies `webhooks`.
+fn cluster_with_webhook(rules: &str, webhooks: &str) -> Cluster {
+    let mut cluster = booted_cluster();
     kubectl(&mut cluster, "create namespace guard");
     let rules: String = rules.lines().map(|line| format!("    {line}\n")).collect();
-    let said = apply(
+    let output = apply(
         &mut cluster,
         &format!(
             "apiVersion: v1
@@ -42,17 +42,17 @@ spec: {{selector: {{app: guard}}, ports: [{{port: 443, targetPort: 8443}}]}}
 "
         ),
     );
-    assert!(!said.contains("rror"), "{said}");
+    assert!(!output.contains("rror"), "{output}");
     wait(&mut cluster, 30);
-    let said = apply(&mut cluster, webhooks);
-    assert!(said.contains("created"), "{said}");
+    let output = apply(&mut cluster, webhooks);
+    assert!(output.contains("created"), "{output}");
     cluster
 }
 
-fn configuration(sort: &str, resources: &str, more: &str) -> String {
+fn configuration(kind: &str, resources: &str, more: &str) -> String {
     format!(
         "apiVersion: admissionregistration.k8s.io/v1
-kind: {sort}WebhookConfiguration
+kind: {kind}WebhookConfiguration
 metadata: {{name: guard}}
 webhooks:
 - name: guard.podlab.dev
@@ -68,14 +68,14 @@ webhooks:
 #[test]
 fn a_validating_webhook_refuses_in_its_own_words() {
     let rules = "- when: request.operation == 'CREATE' && object.spec.containers.exists(c, c.image.endsWith(':latest'))\n  deny: 'no :latest here'\n- warnings: [the guard has looked at it]";
-    let mut cluster = guarded(rules, &configuration("Validating", "pods", ""));
+    let mut cluster = cluster_with_webhook(rules, &configuration("Validating", "pods", ""));
     assert_eq!(
         kubectl(&mut cluster, "run web --image=nginx:latest"),
         "Error from server (Forbidden): admission webhook \"guard.podlab.dev\" denied the request: no :latest here\n"
     );
-    let said = kubectl(&mut cluster, "run web --image=nginx:1.27");
-    assert_eq!(said, "Warning: the guard has looked at it\npod/web created\n");
-    // Through a controller it is the event that tells.
+    let output = kubectl(&mut cluster, "run web --image=nginx:1.27");
+    assert_eq!(output, "Warning: the guard has looked at it\npod/web created\n");
+    // A controller reports the rejection in an event.
     kubectl(&mut cluster, "create deployment shop --image=nginx:latest");
     wait(&mut cluster, 5);
     let events = kubectl(&mut cluster, "get events --field-selector reason=FailedCreate");
@@ -90,22 +90,22 @@ fn a_validating_webhook_refuses_in_its_own_words() {
 #[test]
 fn a_mutating_webhook_changes_what_is_created() {
     let rules = "- patch: [{op: add, path: /metadata/labels/team, value: shop}]";
-    let mut cluster = guarded(rules, &configuration("Mutating", "pods", "failurePolicy: Fail"));
+    let mut cluster = cluster_with_webhook(rules, &configuration("Mutating", "pods", "failurePolicy: Fail"));
     assert_eq!(kubectl(&mut cluster, "run web --image=nginx:1.27"), "pod/web created\n");
     assert_eq!(kubectl(&mut cluster, "get pod web -o jsonpath={.metadata.labels.team}"), "shop");
-    // A patch for what is not there is the author's mistake, and everybody's trouble.
-    let said = apply(
+    // A patch for a missing path fails the request with an internal error.
+    let output = apply(
         &mut cluster,
         "apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{name: a, image: nginx}]}\n",
     );
-    assert!(said.contains("(InternalError)") && said.contains("doc is missing path"), "{said}");
+    assert!(output.contains("(InternalError)") && output.contains("doc is missing path"), "{output}");
 }
 
 #[test]
 fn the_guard_locked_inside() {
-    let mut cluster = guarded("[]", &configuration("Validating", "pods", ""));
+    let mut cluster = cluster_with_webhook("[]", &configuration("Validating", "pods", ""));
     assert_eq!(kubectl(&mut cluster, "run before --image=nginx:1.27"), "pod/before created\n");
-    // The only Pod of the guard goes; the next one would have to be let in by it.
+    // Remove the webhook's only Pod; its replacement needs the webhook's approval.
     kubectl(&mut cluster, "scale -n guard deploy/guard --replicas=0");
     wait(&mut cluster, 20);
     kubectl(&mut cluster, "scale -n guard deploy/guard --replicas=1");
@@ -118,41 +118,42 @@ fn the_guard_locked_inside() {
     );
     let events = kubectl(&mut cluster, "get events -n guard --field-selector reason=FailedCreate");
     assert!(events.contains(&format!("Error creating: {why}")), "{events}");
-    // The configuration itself is nobody's to guard.
+    // Webhook configurations are exempt from webhooks.
     kubectl(&mut cluster, "delete validatingwebhookconfiguration guard");
     assert_eq!(kubectl(&mut cluster, "run after --image=nginx:1.27"), "pod/after created\n");
 }
 
 #[test]
 fn a_webhook_that_hangs_takes_its_time_and_fails_as_it_was_told() {
-    let mut cluster = guarded("- hang: true", &configuration("Validating", "configmaps", "timeoutSeconds: 3"));
-    let began = cluster.now();
-    let said = kubectl(&mut cluster, "create configmap one");
+    let mut cluster =
+        cluster_with_webhook("- hang: true", &configuration("Validating", "configmaps", "timeoutSeconds: 3"));
+    let started = cluster.now();
+    let output = kubectl(&mut cluster, "create configmap one");
     assert_eq!(
-        said,
+        output,
         "error: failed to create configmap: Internal error occurred: failed calling webhook \"guard.podlab.dev\": failed to call webhook: \
          Post \"https://guard.guard.svc:443/review?timeout=3s\": context deadline exceeded\n"
     );
-    assert!(cluster.now().since(began) >= SimDuration::from_secs(3));
+    assert!(cluster.now().since(started) >= SimDuration::from_secs(3));
     kubectl(
         &mut cluster,
         "patch validatingwebhookconfiguration guard --type=json -p '[{\"op\":\"replace\",\"path\":\"/webhooks/0/failurePolicy\",\"value\":\"Ignore\"}]'",
     );
-    let began = cluster.now();
+    let started = cluster.now();
     assert_eq!(kubectl(&mut cluster, "create configmap one"), "configmap/one created\n");
-    assert!(cluster.now().since(began) >= SimDuration::from_secs(3));
+    assert!(cluster.now().since(started) >= SimDuration::from_secs(3));
 }
 
 #[test]
 fn selectors_and_conditions_say_who_is_asked() {
     let more = "namespaceSelector: {matchLabels: {guarded: 'yes'}}
   matchConditions: [{name: no-robots, expression: \"!request.userInfo.username.startsWith('system:')\"}]";
-    let mut cluster = guarded("- deny: never", &configuration("Validating", "configmaps", more));
+    let mut cluster = cluster_with_webhook("- deny: never", &configuration("Validating", "configmaps", more));
     assert_eq!(kubectl(&mut cluster, "create configmap free"), "configmap/free created\n");
     kubectl(&mut cluster, "label namespace default guarded=yes");
-    let said = kubectl(&mut cluster, "create configmap caught");
-    assert!(said.contains("admission webhook \"guard.podlab.dev\" denied the request: never"), "{said}");
-    // What controllers write there is none of its business.
+    let output = kubectl(&mut cluster, "create configmap caught");
+    assert!(output.contains("admission webhook \"guard.podlab.dev\" denied the request: never"), "{output}");
+    // The match condition excludes writes by controllers.
     wait(&mut cluster, 1);
     kubectl(&mut cluster, "delete configmap kube-root-ca.crt --as=system:robot --as-group=system:masters");
     wait(&mut cluster, 10);

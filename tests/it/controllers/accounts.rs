@@ -1,31 +1,31 @@
-//! ServiceAccounts and what they get.
+//! Tests of ServiceAccount token Secrets.
 
 use podlab::client::DeleteOptions;
 use podlab::model::Kind;
 use serde_json::json;
 
-use super::lab::Lab;
+use super::harness::Harness;
 
 #[test]
 fn a_secret_for_an_account_gets_its_token_and_goes_with_it() {
-    let mut lab = Lab::new(0);
+    let mut harness = Harness::new(0);
     let secret = |name: &str, account: &str| {
         json!({"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
             "metadata": {"name": name, "namespace": "default", "annotations": {"kubernetes.io/service-account.name": account}}})
     };
-    lab.apply(
+    harness.apply(
         json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "bot", "namespace": "default"}}),
     );
-    lab.apply(secret("bot-token", "bot"));
-    lab.apply(secret("lost-token", "lost"));
-    lab.run(2);
-    assert!(lab.get(Kind::Secret, "default", "lost-token").is_null(), "nobody has an account of that name");
-    let filled = lab.get(Kind::Secret, "default", "bot-token");
+    harness.apply(secret("bot-token", "bot"));
+    harness.apply(secret("lost-token", "lost"));
+    harness.run(2);
+    assert!(harness.get(Kind::Secret, "default", "lost-token").is_null(), "nobody has an account of that name");
+    let filled = harness.get(Kind::Secret, "default", "bot-token");
     assert_eq!(filled["data"]["namespace"], "ZGVmYXVsdA==");
     assert!(filled["data"]["token"].as_str().is_some_and(|token| token.len() > 100));
-    let uid = &lab.get(Kind::ServiceAccount, "default", "bot")["metadata"]["uid"];
+    let uid = &harness.get(Kind::ServiceAccount, "default", "bot")["metadata"]["uid"];
     assert_eq!(&filled["metadata"]["annotations"]["kubernetes.io/service-account.uid"], uid);
-    lab.delete(Kind::ServiceAccount, "default", "bot", DeleteOptions::default()).unwrap();
-    lab.run(2);
-    assert!(lab.get(Kind::Secret, "default", "bot-token").is_null());
+    harness.delete(Kind::ServiceAccount, "default", "bot", DeleteOptions::default()).unwrap();
+    harness.run(2);
+    assert!(harness.get(Kind::Secret, "default", "bot-token").is_null());
 }

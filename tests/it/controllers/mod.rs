@@ -1,9 +1,9 @@
-//! The controller manager against a real API server: what it makes of objects, in the words that it leaves behind.
+//! Tests of the controller manager against a standalone API server: the objects, statuses and events it produces.
 
 mod accounts;
-mod garbage;
+mod garbage_collector;
+mod harness;
 mod jobs;
-mod lab;
 mod nodes;
 mod services;
 mod volumes;

@@ -1,9 +1,9 @@
-//! Lost nodes.
+//! Tests of unreachable and deleted nodes, and of Pod CIDR allocation.
 
 use podlab::model::{Kind, Meta};
 use serde_json::{Value, json};
 
-use super::lab::Lab;
+use super::harness::Harness;
 
 fn pod(name: &str, node: &str, seconds: Option<i64>) -> Value {
     let toleration = json!({"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute",
@@ -15,16 +15,16 @@ fn pod(name: &str, node: &str, seconds: Option<i64>) -> Value {
 
 #[test]
 fn a_silent_node_is_told_tainted_and_emptied() {
-    let mut lab = Lab::new(2);
-    lab.apply(pod("there", "node-2", Some(5)));
-    lab.apply(pod("patient", "node-2", None));
-    lab.run(10);
-    lab.dead = vec!["node-2"];
-    lab.run(48);
-    assert_eq!(lab.get(Kind::Node, "", "node-2")["status"]["conditions"][3]["status"], "True");
-    lab.run(12);
-    let node = lab.get(Kind::Node, "", "node-2");
-    let told: Vec<_> = node["status"]["conditions"]
+    let mut harness = Harness::new(2);
+    harness.apply(pod("there", "node-2", Some(5)));
+    harness.apply(pod("patient", "node-2", None));
+    harness.run(10);
+    harness.dead_nodes = vec!["node-2"];
+    harness.run(48);
+    assert_eq!(harness.get(Kind::Node, "", "node-2")["status"]["conditions"][3]["status"], "True");
+    harness.run(12);
+    let node = harness.get(Kind::Node, "", "node-2");
+    let conditions: Vec<_> = node["status"]["conditions"]
         .as_array()
         .unwrap()
         .iter()
@@ -38,7 +38,7 @@ fn a_silent_node_is_told_tainted_and_emptied() {
         })
         .collect();
     assert_eq!(
-        told,
+        conditions,
         ["MemoryPressure", "DiskPressure", "PIDPressure", "Ready"]
             .map(|kind| format!("{kind} Unknown Kubelet stopped posting node status."))
     );
@@ -49,14 +49,14 @@ fn a_silent_node_is_told_tainted_and_emptied() {
         .map(|taint| format!("{} {}", taint["key"].as_str().unwrap(), taint["effect"].as_str().unwrap()))
         .collect();
     assert_eq!(taints, ["node.kubernetes.io/unreachable NoSchedule", "node.kubernetes.io/unreachable NoExecute"]);
-    lab.run(8);
-    let there = lab.get(Kind::Pod, "default", "there");
+    harness.run(8);
+    let there = harness.get(Kind::Pod, "default", "there");
     assert!(there["metadata"]["deletionTimestamp"].is_string());
-    let patient = lab.get(Kind::Pod, "default", "patient");
+    let patient = harness.get(Kind::Pod, "default", "patient");
     assert!(patient["metadata"]["deletionTimestamp"].is_null());
     let ready = patient["status"]["conditions"].as_array().unwrap().iter().find(|one| one["type"] == "Ready").unwrap();
     assert_eq!(ready["status"], "False");
-    let mut events = lab.events(Kind::Pod);
+    let mut events = harness.events(Kind::Pod);
     events.sort();
     assert_eq!(
         events,
@@ -66,7 +66,7 @@ fn a_silent_node_is_told_tainted_and_emptied() {
             "TaintManagerEviction: Marking for deletion Pod default/there"
         ]
     );
-    let mut events = lab.events(Kind::Node);
+    let mut events = harness.events(Kind::Node);
     events.sort();
     assert_eq!(
         events[..2],
@@ -79,39 +79,40 @@ fn a_silent_node_is_told_tainted_and_emptied() {
 
 #[test]
 fn the_pods_of_a_node_that_was_removed_are_collected() {
-    let mut lab = Lab::new(2);
-    lab.apply(pod("there", "node-2", None));
-    lab.run(5);
-    lab.dead = vec!["node-2"];
-    lab.delete(Kind::Node, "", "node-2", Default::default()).unwrap();
-    lab.run(30);
-    assert!(!lab.get(Kind::Pod, "default", "there").is_null());
-    lab.run(40);
-    assert!(lab.get(Kind::Pod, "default", "there").is_null());
+    let mut harness = Harness::new(2);
+    harness.apply(pod("there", "node-2", None));
+    harness.run(5);
+    harness.dead_nodes = vec!["node-2"];
+    harness.delete(Kind::Node, "", "node-2", Default::default()).unwrap();
+    harness.run(30);
+    assert!(!harness.get(Kind::Pod, "default", "there").is_null());
+    harness.run(40);
+    assert!(harness.get(Kind::Pod, "default", "there").is_null());
     assert!(
-        lab.events(Kind::Node)
+        harness
+            .events(Kind::Node)
             .contains(&"RemovingNode: Node node-2 event: Removing Node node-2 from Controller".to_owned())
     );
 }
 
 #[test]
 fn a_node_that_is_alone_and_lost_keeps_its_pods() {
-    let mut lab = Lab::new(1);
-    lab.apply(pod("there", "node-1", Some(1)));
-    lab.run(5);
-    lab.dead = vec!["node-1"];
-    lab.run(120);
-    let there = lab.get(Kind::Pod, "default", "there");
+    let mut harness = Harness::new(1);
+    harness.apply(pod("there", "node-1", Some(1)));
+    harness.run(5);
+    harness.dead_nodes = vec!["node-1"];
+    harness.run(120);
+    let there = harness.get(Kind::Pod, "default", "there");
     assert!(there["metadata"]["deletionTimestamp"].is_null());
-    let taints = lab.get(Kind::Node, "", "node-1")["spec"]["taints"].clone();
+    let taints = harness.get(Kind::Node, "", "node-1")["spec"]["taints"].clone();
     assert_eq!(taints.as_array().unwrap().len(), 1);
-    assert!(lab.list(Kind::Pod, "default")[0].meta().owners().is_empty());
+    assert!(harness.list(Kind::Pod, "default")[0].meta().owners().is_empty());
 }
 
 #[test]
 fn every_node_gets_a_range_of_addresses_of_its_own() {
-    let lab = Lab::new(2);
-    let range = |name: &str| lab.get(Kind::Node, "", name)["spec"].clone();
+    let harness = Harness::new(2);
+    let range = |name: &str| harness.get(Kind::Node, "", name)["spec"].clone();
     assert_eq!(range("node-1"), json!({"podCIDR": "10.244.0.0/24", "podCIDRs": ["10.244.0.0/24"]}));
     assert_eq!(range("node-2"), json!({"podCIDR": "10.244.1.0/24", "podCIDRs": ["10.244.1.0/24"]}));
 }

@@ -1,12 +1,12 @@
-//! Names where CoreDNS answers them: what its Corefile does, what its end does to everybody, and what a cache on the node saves.
+//! Tests of cluster DNS: the Corefile, CoreDNS outages and NodeLocal DNSCache.
 
 use podlab::cluster::trace::{Source, Trace};
 use podlab::cluster::{Addon, Cluster, DnsSpec, Fault, Input};
 
 use super::wait;
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
-const WORLD: &str = "\
+const MANIFESTS: &str = "\
 apiVersion: v1
 kind: Pod
 metadata: {name: tools}
@@ -39,7 +39,7 @@ spec:
     spec: {containers: [{name: db, image: 'podlab/web:1', ports: [{containerPort: 8080}]}]}
 ";
 
-fn world(addons: &[Addon], domain: &str) -> Cluster {
+fn dns_cluster(addons: &[Addon], domain: &str) -> Cluster {
     let mut cluster = cluster_with(1, 2, 1, |spec| {
         spec.addons = addons.to_vec();
         spec.dns = DnsSpec { domain: domain.into(), ..DnsSpec::default() };
@@ -47,7 +47,7 @@ fn world(addons: &[Addon], domain: &str) -> Cluster {
         spec.dns.servers.insert([10, 150, 0, 1].into(), [("ldap.corp.example".into(), [10, 150, 0, 9].into())].into());
     });
     wait(&mut cluster, 60);
-    kubectl_reading(&mut cluster, "apply -f -", Some(WORLD));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
     wait(&mut cluster, 40);
     cluster
 }
@@ -56,12 +56,12 @@ fn world(addons: &[Addon], domain: &str) -> Cluster {
 fn exec(cluster: &mut Cluster, command: &str) -> (String, u64) {
     let number = cluster.steps() + 1;
     let line = format!("exec tools -- {command}");
-    let began = cluster.now();
+    let started = cluster.now();
     cluster.submit(Input::Kubectl { invocation: number, line, files: std::sync::Arc::default(), stdin: None });
     while cluster.outcome_of(number).is_none() {
         assert!(cluster.step());
     }
-    (cluster.outcome_of(number).unwrap().1.to_owned(), cluster.now().since(began).as_secs())
+    (cluster.outcome_of(number).unwrap().1.to_owned(), cluster.now().since(started).as_secs())
 }
 
 fn trace(cluster: &Cluster, host: &str) -> Trace {
@@ -70,16 +70,16 @@ fn trace(cluster: &Cluster, host: &str) -> Trace {
 
 fn edit_corefile(cluster: &mut Cluster, change: impl Fn(&str) -> String) {
     let map = kubectl(cluster, "get configmap coredns -n kube-system -o yaml");
-    kubectl_reading(cluster, "apply -f -", Some(&change(&map)));
+    kubectl_with_stdin(cluster, "apply -f -", Some(&change(&map)));
 }
 
 #[test]
 fn coredns_answers_in_its_pods_as_the_schema_says() {
-    let mut cluster = world(&[Addon::CoreDns], "corp.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "corp.local");
     let pods = kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns");
     assert_eq!(pods.matches("1/1     Running").count(), 2, "{pods}");
-    let mut said = String::new();
-    for question in [
+    let mut output = String::new();
+    for query in [
         "dig +short web.default.svc.corp.local",
         "dig +short SRV _http._tcp.web.default.svc.corp.local",
         "dig +short SRV _sql._tcp.db.default.svc.corp.local",
@@ -89,9 +89,9 @@ fn coredns_answers_in_its_pods_as_the_schema_says() {
         "dig +short web.default.svc.cluster.local",
         "cat /etc/resolv.conf",
     ] {
-        said.push_str(&format!("$ {question}\n{}", exec(&mut cluster, question).0));
+        output.push_str(&format!("$ {query}\n{}", exec(&mut cluster, query).0));
     }
-    insta::assert_snapshot!(said);
+    insta::assert_snapshot!(output);
     let trace = trace(&cluster, "web");
     assert!(
         trace.hops[0].what.contains("web.default.svc.corp.local -> 10.")
@@ -101,14 +101,14 @@ fn coredns_answers_in_its_pods_as_the_schema_says() {
 
 #[test]
 fn without_coredns_names_fail_with_the_words_and_the_patience_of_each_tool() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     kubectl(&mut cluster, "scale deployment coredns -n kube-system --replicas=0");
     wait(&mut cluster, 30);
     // The rule of a Service without endpoints refuses at once.
-    let (said, secs) = exec(&mut cluster, "curl -sS http://web");
-    assert_eq!((said.lines().next(), secs), (Some("curl: (6) Could not resolve host: web"), 0));
-    let (said, _) = exec(&mut cluster, "dig web.default.svc.cluster.local");
-    assert!(said.contains(";; communications error to 10.96.0.10#53: connection refused"), "{said}");
+    let (output, secs) = exec(&mut cluster, "curl -sS http://web");
+    assert_eq!((output.lines().next(), secs), (Some("curl: (6) Could not resolve host: web"), 0));
+    let (output, _) = exec(&mut cluster, "dig web.default.svc.cluster.local");
+    assert!(output.contains(";; communications error to 10.96.0.10#53: connection refused"), "{output}");
     // Addresses go on working.
     let ip = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
     assert!(trace(&cluster, &ip).hops[0].what.contains("Service default/web"));
@@ -118,19 +118,19 @@ fn without_coredns_names_fail_with_the_words_and_the_patience_of_each_tool() {
         trace(&cluster, "web")
     );
 
-    // Without the Service nobody is there to refuse: everybody waits.
+    // Without the Service there is no reject rule, so queries time out.
     kubectl(&mut cluster, "delete service kube-dns -n kube-system");
     wait(&mut cluster, 3);
-    let (said, secs) = exec(&mut cluster, "curl -sS http://web");
-    assert_eq!(said.lines().next(), Some("curl: (6) Could not resolve host: web"));
+    let (output, secs) = exec(&mut cluster, "curl -sS http://web");
+    assert_eq!(output.lines().next(), Some("curl: (6) Could not resolve host: web"));
     assert!((5..=20).contains(&secs), "{secs}");
-    let (said, secs) = exec(&mut cluster, "nslookup web.default.svc.cluster.local");
-    assert!(said.contains(";; communications error to 10.96.0.10#53: timed out") && secs == 15, "{said}{secs}");
+    let (output, secs) = exec(&mut cluster, "nslookup web.default.svc.cluster.local");
+    assert!(output.contains(";; communications error to 10.96.0.10#53: timed out") && secs == 15, "{output}{secs}");
 }
 
 #[test]
 fn the_corefile_is_read_again_and_a_wrong_one_is_not_used() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     assert_eq!(exec(&mut cluster, "dig +short ldap.corp.example").0, "");
     edit_corefile(&mut cluster, |map| {
         map.replace("    .:53 {", "    corp.example:53 {\n        forward . 10.150.0.1\n    }\n    .:53 {\n        log")
@@ -152,7 +152,7 @@ fn the_corefile_is_read_again_and_a_wrong_one_is_not_used() {
         "{log}"
     );
     assert_eq!(exec(&mut cluster, "dig +short ldap.corp.example").0, "10.150.0.9\n");
-    // Whoever is started with it does not come up.
+    // A Pod that starts with the broken Corefile crashes.
     kubectl(&mut cluster, "rollout restart deployment coredns -n kube-system");
     wait(&mut cluster, 30);
     let pods = kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns");
@@ -161,7 +161,7 @@ fn the_corefile_is_read_again_and_a_wrong_one_is_not_used() {
 
 #[test]
 fn a_cache_on_the_node_outlives_coredns_for_a_while() {
-    let mut cluster = world(&[Addon::CoreDns, Addon::NodeLocalDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns, Addon::NodeLocalDns], "cluster.local");
     let known = exec(&mut cluster, "dig +short web.default.svc.cluster.local").0;
     assert!(known.starts_with("10."), "{known}");
     kubectl(&mut cluster, "scale deployment coredns -n kube-system --replicas=0");
@@ -173,7 +173,7 @@ fn a_cache_on_the_node_outlives_coredns_for_a_while() {
 
 #[test]
 fn what_coredns_has_heard_it_goes_on_saying_without_an_api_server() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     kubectl(&mut cluster, "create service clusterip late --tcp=80");
     cluster.submit(Input::Fault(Fault::StopComponent {
         node: Some("master-1".into()),
@@ -185,19 +185,19 @@ fn what_coredns_has_heard_it_goes_on_saying_without_an_api_server() {
 
 #[test]
 fn an_address_leads_back_to_its_name() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     let service = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
     let pod = kubectl(&mut cluster, "get pod db-1 -o jsonpath={.status.podIP}");
     let lonely = kubectl(&mut cluster, "get pod tools -o jsonpath={.status.podIP}");
-    let back = |cluster: &mut Cluster, ip: &str| exec(cluster, &format!("dig +short -x {ip}")).0;
-    assert_eq!(back(&mut cluster, &service), "web.default.svc.cluster.local.\n");
-    assert_eq!(back(&mut cluster, &pod), "db-1.db.default.svc.cluster.local.\n");
-    assert_eq!(back(&mut cluster, &lonely), "", "no Service has this Pod");
+    let reverse_lookup = |cluster: &mut Cluster, ip: &str| exec(cluster, &format!("dig +short -x {ip}")).0;
+    assert_eq!(reverse_lookup(&mut cluster, &service), "web.default.svc.cluster.local.\n");
+    assert_eq!(reverse_lookup(&mut cluster, &pod), "db-1.db.default.svc.cluster.local.\n");
+    assert_eq!(reverse_lookup(&mut cluster, &lonely), "", "no Service has this Pod");
 }
 
 #[test]
 fn a_name_that_is_rewritten_is_found_only_where_the_answer_speaks_of_it() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     edit_corefile(&mut cluster, |map| {
         let rules = "        rewrite name exact shop.corp web.default.svc.cluster.local\n        rewrite name suffix .lost .default.svc.cluster.local\n        rewrite name suffix .found .default.svc.cluster.local answer auto";
         map.replace("        ready", &format!("        ready\n{rules}"))
@@ -207,7 +207,7 @@ fn a_name_that_is_rewritten_is_found_only_where_the_answer_speaks_of_it() {
     for name in ["shop.corp", "web.lost", "web.found"] {
         assert_eq!(exec(&mut cluster, &format!("dig +short {name}")).0, format!("{ip}\n"), "{name}");
     }
-    // dig shows whatever comes; a program takes only what speaks of the name that it has asked for.
+    // dig prints any answer; a resolver accepts only records for the name that it queried.
     let mut curl = |name: &str| exec(&mut cluster, &format!("curl -sS -m 3 http://{name}")).0;
     assert!(curl("web.lost").contains("Could not resolve host"), "{}", curl("web.lost"));
     assert!(!curl("web.found").contains("Could not resolve host"), "{}", curl("web.found"));
@@ -215,21 +215,21 @@ fn a_name_that_is_rewritten_is_found_only_where_the_answer_speaks_of_it() {
 
 #[test]
 fn with_autopath_the_first_question_is_enough() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
-    let asked = |cluster: &Cluster| cluster.name_servers().iter().map(|one| one.effort.questions).sum::<u64>();
-    let questions = |cluster: &mut Cluster| {
-        let before = asked(cluster);
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
+    let total_queries = |cluster: &Cluster| cluster.name_servers().iter().map(|one| one.effort.questions).sum::<u64>();
+    let count_queries = |cluster: &mut Cluster| {
+        let before = total_queries(cluster);
         exec(cluster, "curl -sS -m 3 http://pay.bank.example");
-        asked(cluster) - before
+        total_queries(cluster) - before
     };
-    assert_eq!(questions(&mut cluster), 4, "three entries of the search list, then the name itself");
+    assert_eq!(count_queries(&mut cluster), 4, "three entries of the search list, then the name itself");
     edit_corefile(&mut cluster, |map| {
         map.replace("pods insecure", "pods verified")
             .replace("        ready", "        ready\n        autopath @kubernetes")
     });
     kubectl(&mut cluster, "rollout restart deployment coredns -n kube-system");
     wait(&mut cluster, 40);
-    assert_eq!(questions(&mut cluster), 1);
+    assert_eq!(count_queries(&mut cluster), 1);
 }
 
 #[test]
@@ -240,7 +240,7 @@ fn the_cache_of_a_node_keeps_questions_out_of_the_table_where_they_race() {
             spec.kube_proxy.dns_race = 50;
         });
         wait(&mut cluster, 60);
-        kubectl_reading(&mut cluster, "apply -f -", Some(WORLD));
+        kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
         wait(&mut cluster, 40);
         let node = kubectl(&mut cluster, "get pod tools -o jsonpath={.spec.nodeName}");
         let slow = (0..8).filter(|_| exec(&mut cluster, "dig +short web.default.svc.cluster.local").1 >= 5).count();
@@ -255,11 +255,11 @@ fn the_cache_of_a_node_keeps_questions_out_of_the_table_where_they_race() {
 
 #[test]
 fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel() {
-    let mut cluster = world(&[Addon::CoreDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::CoreDns], "cluster.local");
     let node = kubectl(&mut cluster, "get pod tools -o jsonpath={.spec.nodeName}");
-    let keeps = "dig +short -b 0.0.0.0#4000 web.default.svc.cluster.local";
-    assert!(exec(&mut cluster, keeps).0.starts_with("10."));
-    // Whom it has asked: nobody else was asked anything about this name.
+    let fixed_port_query = "dig +short -b 0.0.0.0#4000 web.default.svc.cluster.local";
+    assert!(exec(&mut cluster, fixed_port_query).0.starts_with("10."));
+    // Only the server that answered has received a query.
     let busy = cluster.name_servers().into_iter().find(|one| one.effort.questions > 0).unwrap().pod;
     let proxy = |is_up: bool| {
         let (node, component) = (Some(node.as_str().into()), podlab::cluster::ComponentName::KubeProxy);
@@ -268,27 +268,27 @@ fn a_socket_that_is_kept_goes_on_asking_the_dead_where_nobody_tells_the_kernel()
     cluster.submit(Input::Fault(proxy(false)));
     kubectl(&mut cluster, &format!("delete pod -n kube-system {} --now", busy.name));
     wait(&mut cluster, 20);
-    let own =
+    let count_answered =
         |cluster: &mut Cluster, command: &str| (0..4).filter(|_| exec(cluster, command).0.starts_with("10.")).count();
-    assert_eq!(own(&mut cluster, keeps), 0, "this socket has its place in the table");
+    assert_eq!(count_answered(&mut cluster, fixed_port_query), 0, "this socket has its place in the table");
     assert!(
-        own(&mut cluster, "dig +short web.default.svc.cluster.local") > 0,
+        count_answered(&mut cluster, "dig +short web.default.svc.cluster.local") > 0,
         "others find the one that is left, now and then"
     );
     cluster.submit(Input::Fault(proxy(true)));
     wait(&mut cluster, 3);
-    assert_eq!(own(&mut cluster, keeps), 4);
+    assert_eq!(count_answered(&mut cluster, fixed_port_query), 4);
 }
 
 #[test]
 fn in_old_clusters_one_writes_names_down_and_another_one_reads_them() {
-    let mut cluster = world(&[Addon::SkyDns], "cluster.local");
+    let mut cluster = dns_cluster(&[Addon::SkyDns], "cluster.local");
     let dig =
         |cluster: &mut Cluster, name: &str| exec(cluster, &format!("dig +short {name}.default.svc.cluster.local")).0;
     assert!(dig(&mut cluster, "web").starts_with("10."));
     let pods = kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns");
     assert!(pods.contains("kube-dns-v9-") && pods.contains("3/3"), "{pods}");
-    // The writer crashes and is restarted later and later; whoever reads goes on.
+    // kube2sky, the writer, goes into crash-loop back-off; the DNS server keeps running.
     let pod =
         kubectl(&mut cluster, "get pods -n kube-system -l k8s-app=kube-dns -o jsonpath={.items[0].metadata.name}");
     for _ in 0..3 {
@@ -301,12 +301,12 @@ fn in_old_clusters_one_writes_names_down_and_another_one_reads_them() {
     }
     kubectl(&mut cluster, "create service clusterip late --tcp=80");
     wait(&mut cluster, 2);
-    // Its Pod is not ready meanwhile, so the Service leads nowhere: only its own address does.
+    // The Pod is not ready, so it is reachable by its IP but not through the Service.
     assert!(dig(&mut cluster, "web").starts_with(";; communications error"));
     let ip = kubectl(&mut cluster, &format!("get pod -n kube-system {pod} -o jsonpath={{.status.podIP}}"));
-    let own = |name: &str| format!("dig +short @{ip} {name}.default.svc.cluster.local");
-    assert!(exec(&mut cluster, &own("web")).0.starts_with("10."), "what is written stays");
-    assert_eq!(exec(&mut cluster, &own("late")).0, "", "nobody has written this one down");
+    let direct_query = |name: &str| format!("dig +short @{ip} {name}.default.svc.cluster.local");
+    assert!(exec(&mut cluster, &direct_query("web")).0.starts_with("10."), "what is written stays");
+    assert_eq!(exec(&mut cluster, &direct_query("late")).0, "", "nobody has written this one down");
     wait(&mut cluster, 60);
     assert!(dig(&mut cluster, "late").starts_with("10."));
 }

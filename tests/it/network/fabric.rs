@@ -1,14 +1,14 @@
-//! Plugins, wires, and what a learner sees when they break.
+//! Tests of CNI plugins and links between nodes, and of the symptoms when they fail.
 
 use podlab::cluster::trace::Source;
 use podlab::cluster::{Cluster, Fault, Input, NetworkSpec, NodePool};
 use podlab::engine::SimDuration;
-use podlab::network::{LoadSpec, LoadStand, Outcome, Plugin};
+use podlab::network::{LoadSource, LoadSpec, Outcome, Plugin};
 
-use super::{cluster_of, trace_from, wait};
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use super::{cluster_with_plugin, trace_from, wait};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
-const TWO: &str = "\
+const TWO_PODS: &str = "\
 apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
@@ -52,7 +52,7 @@ fn links(cluster: &Cluster) -> Vec<String> {
 fn each_plugin_shows_what_a_packet_meets() {
     let mut seen = String::new();
     for plugin in Plugin::ALL {
-        let cluster = cluster_of(plugin, |_| (), TWO);
+        let cluster = cluster_with_plugin(plugin, |_| (), TWO_PODS);
         assert!(trace_from(&cluster, "far", "web", 80).arrives, "{plugin:?}");
         seen.push_str(&links(&cluster).join("\n"));
         seen.push('\n');
@@ -64,13 +64,13 @@ fn each_plugin_shows_what_a_packet_meets() {
 fn policies_hold_only_where_the_plugin_holds_them() {
     let mut ends = String::new();
     for plugin in [Plugin::Flannel, Plugin::Calico, Plugin::Weave] {
-        let mut cluster = cluster_of(plugin, |_| (), TWO);
-        kubectl_reading(&mut cluster, "apply -f -", Some(DENY));
+        let mut cluster = cluster_with_plugin(plugin, |_| (), TWO_PODS);
+        kubectl_with_stdin(&mut cluster, "apply -f -", Some(DENY));
         wait(&mut cluster, 2);
         let trace = trace_from(&cluster, "far", "web", 80);
-        let told: Vec<String> =
+        let hops: Vec<String> =
             trace.hops.iter().filter(|hop| hop.hop == "policy").map(|hop| hop.what.clone()).collect();
-        ends.push_str(&format!("{plugin:?}: {}\n  {}\n", trace.end, told.join("; ")));
+        ends.push_str(&format!("{plugin:?}: {}\n  {}\n", trace.end, hops.join("; ")));
         let answered = curl(&mut cluster, "-m 2").starts_with("200");
         assert_eq!(answered, plugin == Plugin::Flannel, "{plugin:?}");
     }
@@ -79,7 +79,7 @@ fn policies_hold_only_where_the_plugin_holds_them() {
 
 #[test]
 fn what_a_policy_drops_is_counted_as_its_own_cause() {
-    let mut cluster = cluster_of(Plugin::Calico, |_| (), TWO);
+    let mut cluster = cluster_with_plugin(Plugin::Calico, |_| (), TWO_PODS);
     let load = cluster.add_load(LoadSpec {
         name: "shop".into(),
         host: "web".into(),
@@ -88,14 +88,14 @@ fn what_a_policy_drops_is_counted_as_its_own_cause() {
         rate: 10,
         timeout: SimDuration::from_secs(1),
         namespace: "default".into(),
-        stand: LoadStand::Pod("default".into(), "far".into()),
+        stand: LoadSource::Pod("default".into(), "far".into()),
         ..LoadSpec::default()
     });
     cluster.submit(Input::StartLoad { load });
     wait(&mut cluster, 5);
     let before = cluster.loads()[load].total();
     assert!(before.of(Outcome::Ok) > 30 && before.lost() == 0, "{before:?}");
-    kubectl_reading(&mut cluster, "apply -f -", Some(DENY));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(DENY));
     wait(&mut cluster, 10);
     let after = cluster.loads()[load].total();
     assert!(after.of(Outcome::Denied) > 50, "{after:?}");
@@ -117,13 +117,13 @@ fn without_a_plugin_nodes_are_not_ready_until_one_is_installed() {
         "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: \
          cni plugin not initialized"
     );
-    kubectl_reading(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/flannel.yaml")));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/flannel.yaml")));
     wait(&mut cluster, 40);
     let nodes = kubectl(&mut cluster, "get nodes");
     assert_eq!(nodes.matches(" Ready ").count(), 2, "{nodes}");
     let pods = kubectl(&mut cluster, "get pods -n kube-flannel");
     assert_eq!(pods.matches("1/1     Running").count(), 2, "{pods}");
-    kubectl_reading(&mut cluster, "apply -f -", Some(TWO));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(TWO_PODS));
     wait(&mut cluster, 20);
     assert!(trace_from(&cluster, "far", "web", 80).arrives);
 }
@@ -132,7 +132,7 @@ fn without_a_plugin_nodes_are_not_ready_until_one_is_installed() {
 fn a_broken_plugin_says_so_in_its_own_words_and_its_agent_mends_it() {
     let mut texts = String::new();
     for plugin in [Plugin::Flannel, Plugin::Calico, Plugin::Weave] {
-        let mut cluster = cluster_of(plugin, |_| (), TWO);
+        let mut cluster = cluster_with_plugin(plugin, |_| (), TWO_PODS);
         fault(&mut cluster, Fault::BreakNetworkPlugin { node: "node-3".into() });
         kubectl(
             &mut cluster,
@@ -143,14 +143,14 @@ fn a_broken_plugin_says_so_in_its_own_words_and_its_agent_mends_it() {
             &mut cluster,
             "get events --field-selector reason=FailedCreatePodSandBox -o jsonpath={.items[0].message}",
         );
-        let said = events.split_once("plugin type=").map_or("", |(_, rest)| rest);
+        let output = events.split_once("plugin type=").map_or("", |(_, rest)| rest);
         assert!(
             events.starts_with(
                 "Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox \""
             ),
             "{events}"
         );
-        texts.push_str(said);
+        texts.push_str(output);
         texts.push('\n');
         let (namespace, label) = match plugin {
             Plugin::Flannel => ("kube-flannel", "app=flannel"),
@@ -170,7 +170,7 @@ fn a_broken_plugin_says_so_in_its_own_words_and_its_agent_mends_it() {
 
 #[test]
 fn a_plugin_that_is_gone_takes_the_node_with_it_and_leaves_its_pods() {
-    let mut cluster = cluster_of(Plugin::Flannel, |_| (), TWO);
+    let mut cluster = cluster_with_plugin(Plugin::Flannel, |_| (), TWO_PODS);
     fault(&mut cluster, Fault::LoseNetworkPlugin { node: "node-1".into() });
     wait(&mut cluster, 15);
     assert!(kubectl(&mut cluster, "get node node-1").contains("NotReady"));
@@ -187,26 +187,26 @@ fn routes_alone_need_one_segment_and_tunnels_do_not() {
             |name: &str, segment: &str| NodePool { name: name.into(), segment: segment.into(), ..NodePool::default() };
         spec.nodes = vec![pool("node-1", "a"), pool("node-2", "b")];
     };
-    let routed = cluster_of(Plugin::FlannelHostGw, apart, TWO);
+    let routed = cluster_with_plugin(Plugin::FlannelHostGw, apart, TWO_PODS);
     let end = trace_from(&routed, "far", "web", 80).end;
     assert_eq!(
         end,
         "lost at link on node-2: flannel (host-gw) sets a route to node-1, which is in another network segment (timeout)"
     );
-    let tunnelled = cluster_of(Plugin::Flannel, apart, TWO);
+    let tunnelled = cluster_with_plugin(Plugin::Flannel, apart, TWO_PODS);
     assert!(trace_from(&tunnelled, "far", "web", 80).arrives);
 }
 
 #[test]
 fn large_packets_die_where_small_ones_pass() {
-    let mut cluster = cluster_of(Plugin::Flannel, |_| (), TWO);
+    let mut cluster = cluster_with_plugin(Plugin::Flannel, |_| (), TWO_PODS);
     fault(&mut cluster, Fault::SmallPackets { nodes: vec!["node-1".into()], mtu: 1_400 });
     assert!(curl(&mut cluster, "-m 3").starts_with("200"), "a small answer");
     let large = curl(&mut cluster, &format!("-m 3 -d {}", "x".repeat(3_000)));
     assert!(large.contains("exit code 28"), "{large}");
-    let told = links(&cluster);
+    let hops = links(&cluster);
     assert_eq!(
-        told.last().map(String::as_str),
+        hops.last().map(String::as_str),
         Some(
             "packets of 1500 bytes will be sent, the wire carries 1400: whatever is large vanishes, whatever is small passes"
         )
@@ -217,7 +217,7 @@ fn large_packets_die_where_small_ones_pass() {
 
 #[test]
 fn slow_and_lossy_wires_are_felt() {
-    let mut cluster = cluster_of(Plugin::Flannel, |_| (), TWO);
+    let mut cluster = cluster_with_plugin(Plugin::Flannel, |_| (), TWO_PODS);
     let seconds = |cluster: &mut Cluster| -> f64 { curl(cluster, "").split_once('_').unwrap().1.parse().unwrap() };
     let quick = seconds(&mut cluster);
     fault(&mut cluster, Fault::SlowNetwork { nodes: vec!["node-2".into()], millis: 150 });
@@ -240,7 +240,8 @@ fn a_range_of_addresses_runs_out() {
         spec.nodes[0].allocatable.insert("memory".into(), "256Gi".into());
         spec.nodes[0].name = "node-1".into();
     };
-    let mut cluster = cluster_of(Plugin::Calico, large, "apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n");
+    let mut cluster =
+        cluster_with_plugin(Plugin::Calico, large, "apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n");
     kubectl(&mut cluster, "create deployment many -n many --image=registry.k8s.io/pause:3.10 --replicas=256");
     wait(&mut cluster, 120);
     let events = kubectl(
@@ -257,16 +258,17 @@ fn a_range_of_addresses_runs_out() {
 fn api_servers_are_reached_from_pods_though_masters_are_no_nodes() {
     let mut cluster = crate::ha::cluster(3, 2, 1);
     wait(&mut cluster, 25);
-    kubectl_reading(&mut cluster, "apply -f -", Some(TWO));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(TWO_PODS));
     wait(&mut cluster, 20);
     let trace = trace_from(&cluster, "far", "kubernetes", 443);
     assert!(trace.arrives && trace.end.starts_with("arrives at kube-apiserver on master-"), "{}", trace.end);
-    let said = kubectl(&mut cluster, "exec far -- curl -s -m 3 http://kubernetes:443/");
-    assert_eq!(said, "Client sent an HTTP request to an HTTPS server.\n");
-    for master in ["master-1", "master-2", "master-3"] {
-        fault(&mut cluster, Fault::Partition { nodes: vec![master.into()] });
-        let ip =
-            cluster.trace_request(&Source::Node("node-1".into()), &format!("10.0.0.1{}", &master[7..]), 6443).unwrap();
+    let output = kubectl(&mut cluster, "exec far -- curl -s -m 3 http://kubernetes:443/");
+    assert_eq!(output, "Client sent an HTTP request to an HTTPS server.\n");
+    for control_plane_node in ["master-1", "master-2", "master-3"] {
+        fault(&mut cluster, Fault::Partition { nodes: vec![control_plane_node.into()] });
+        let ip = cluster
+            .trace_request(&Source::Node("node-1".into()), &format!("10.0.0.1{}", &control_plane_node[7..]), 6443)
+            .unwrap();
         assert!(ip.end.contains("is cut"), "{}", ip.end);
         fault(&mut cluster, Fault::Heal);
     }

@@ -1,13 +1,13 @@
-//! Gateways and their routes: who says what about them, and where requests go.
+//! Tests of the Gateway API: status conditions and routing.
 
 use podlab::cluster::trace::{Source, Target};
 use podlab::cluster::{Addon, Cluster};
 
-use super::doors::{SHOP, curl, secret, world};
+use super::ingress::{SHOP, cluster_with_addons, curl, tls_secret};
 use super::wait;
-use crate::ha::{kubectl, kubectl_reading};
+use crate::ha::{kubectl, kubectl_with_stdin};
 
-const DOOR: &str = "\
+const GATEWAY: &str = "\
 apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
 metadata: {name: traefik}
@@ -39,21 +39,21 @@ spec:
 ";
 
 fn apply(cluster: &mut Cluster, manifests: &str) {
-    let said = kubectl_reading(cluster, "apply -f -", Some(manifests));
-    assert!(!said.to_lowercase().contains("error") && !said.contains("invalid"), "{said}");
+    let output = kubectl_with_stdin(cluster, "apply -f -", Some(manifests));
+    assert!(!output.to_lowercase().contains("error") && !output.contains("invalid"), "{output}");
     wait(cluster, 10);
 }
 
-fn proxy(cluster: &mut Cluster) -> String {
+fn proxy_ip(cluster: &mut Cluster) -> String {
     kubectl(cluster, "get service traefik -n traefik -o jsonpath={.spec.clusterIP}")
 }
 
-fn code(cluster: &mut Cluster, path: &str) -> String {
-    let ip = proxy(cluster);
+fn status_code(cluster: &mut Cluster, path: &str) -> String {
+    let ip = proxy_ip(cluster);
     curl(cluster, &format!("-o /dev/null -w '%{{http_code}}' -H 'Host: shop.example' http://{ip}{path}"))
 }
 
-/// Types, truth and reasons of conditions, below a path.
+/// The type, status, reason and message of each condition under a JSONPath.
 fn conditions(cluster: &mut Cluster, object: &str, path: &str) -> String {
     let each = "{.type}={.status} {.reason} {.message}{\"\\n\"}";
     kubectl(cluster, &format!("get {object} -o jsonpath='{{range {path}.conditions[*]}}{each}{{end}}'"))
@@ -61,8 +61,8 @@ fn conditions(cluster: &mut Cluster, object: &str, path: &str) -> String {
 
 #[test]
 fn a_gateway_waits_for_somebody_who_follows_its_class() {
-    let mut cluster = world(&[Addon::Metallb, Addon::GatewayApi], SHOP);
-    apply(&mut cluster, DOOR);
+    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi], SHOP);
+    apply(&mut cluster, GATEWAY);
     let got = kubectl(&mut cluster, "get gateway door");
     assert!(got.starts_with("NAME   CLASS     ADDRESS   PROGRAMMED   AGE") && got.contains("Unknown"), "{got}");
     assert!(
@@ -70,7 +70,7 @@ fn a_gateway_waits_for_somebody_who_follows_its_class() {
             .contains("Accepted=Unknown Pending Waiting for controller")
     );
 
-    kubectl_reading(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/traefik.yaml")));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(include_str!("../../../assets/addons/traefik.yaml")));
     wait(&mut cluster, 40);
     let got = kubectl(&mut cluster, "get gateway door");
     assert!(got.contains("192.168.10.240") && got.contains("True"), "{got}");
@@ -78,16 +78,16 @@ fn a_gateway_waits_for_somebody_who_follows_its_class() {
         conditions(&mut cluster, "gatewayclass traefik", ".status").trim(),
         "Accepted=True Handled Handled by Traefik controller"
     );
-    assert_eq!(code(&mut cluster, "/"), "200");
+    assert_eq!(status_code(&mut cluster, "/"), "200");
 }
 
 #[test]
 fn requests_flow_by_the_routes_and_each_status_names_a_cause() {
-    let mut cluster = world(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
-    apply(&mut cluster, DOOR);
-    let codes = ["/", "/old/x", "/nobody", "/missing"].map(|path| code(&mut cluster, path));
+    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
+    apply(&mut cluster, GATEWAY);
+    let codes = ["/", "/old/x", "/nobody", "/missing"].map(|path| status_code(&mut cluster, path));
     assert_eq!(codes, ["200", "200", "503", "500"]);
-    let ip = proxy(&mut cluster);
+    let ip = proxy_ip(&mut cluster);
     assert_eq!(curl(&mut cluster, &format!("http://{ip}/")), "404 page not found\n");
     assert!(kubectl(&mut cluster, "logs web").contains("\"GET /hostname/x\""));
     insta::assert_snapshot!(
@@ -117,8 +117,8 @@ fn requests_flow_by_the_routes_and_each_status_names_a_cause() {
 
 #[test]
 fn a_route_joins_only_where_it_is_let_in_and_shares_by_weight() {
-    let mut cluster = world(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
-    apply(&mut cluster, DOOR);
+    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
+    apply(&mut cluster, GATEWAY);
     kubectl(&mut cluster, "create namespace team");
     let foreign = "apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -129,9 +129,9 @@ spec:
   rules: [{backendRefs: [{name: web, namespace: default, port: 80}]}]
 ";
     apply(&mut cluster, foreign);
-    let said = conditions(&mut cluster, "httproute team -n team", ".status.parents[0]");
-    assert!(said.contains("Accepted=False NotAllowedByListeners"), "{said}");
-    assert!(said.contains("ResolvedRefs=False RefNotPermitted Cannot load HTTPBackendRef core/Service/default/web: missing ReferenceGrant"), "{said}");
+    let output = conditions(&mut cluster, "httproute team -n team", ".status.parents[0]");
+    assert!(output.contains("Accepted=False NotAllowedByListeners"), "{output}");
+    assert!(output.contains("ResolvedRefs=False RefNotPermitted Cannot load HTTPBackendRef core/Service/default/web: missing ReferenceGrant"), "{output}");
     let grant = "apiVersion: gateway.networking.k8s.io/v1beta1
 kind: ReferenceGrant
 metadata: {name: team}
@@ -141,34 +141,34 @@ spec: {from: [{group: gateway.networking.k8s.io, kind: HTTPRoute, namespace: tea
     let open = "patch gateway door --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/listeners/0/allowedRoutes\",\"value\":{\"namespaces\":{\"from\":\"All\"}}}]'";
     kubectl(&mut cluster, open);
     wait(&mut cluster, 5);
-    let said = conditions(&mut cluster, "httproute team -n team", ".status.parents[0]");
-    assert!(said.contains("Accepted=True Accepted") && said.contains("ResolvedRefs=True"), "{said}");
+    let output = conditions(&mut cluster, "httproute team -n team", ".status.parents[0]");
+    assert!(output.contains("Accepted=True Accepted") && output.contains("ResolvedRefs=True"), "{output}");
 
     let shares = "[{\"op\":\"replace\",\"path\":\"/spec/rules/0/backendRefs\",\"value\":[{\"name\":\"web\",\"port\":80,\"weight\":3},{\"name\":\"missing\",\"port\":80,\"weight\":1}]}]";
     kubectl(&mut cluster, &format!("patch httproute shop --type=json -p '{shares}'"));
     wait(&mut cluster, 5);
-    let fine = (0..20).filter(|_| code(&mut cluster, "/") == "200").count();
+    let fine = (0..20).filter(|_| status_code(&mut cluster, "/") == "200").count();
     assert_eq!(fine, 15, "a quarter goes where nobody is");
 }
 
 #[test]
 fn a_listener_with_tls_says_what_its_certificate_lacks() {
-    let mut cluster = world(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
-    let secure = DOOR.replace(
+    let mut cluster = cluster_with_addons(&[Addon::Metallb, Addon::GatewayApi, Addon::Traefik], SHOP);
+    let secure = GATEWAY.replace(
         "  - {name: web, port: 80, protocol: HTTP}",
         "  - {name: web, port: 80, protocol: HTTP}\n  - {name: safe, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: shop}]}}",
     );
     apply(&mut cluster, &secure);
-    let said = conditions(&mut cluster, "gateway door", ".status.listeners[1]");
-    assert!(said.contains("ResolvedRefs=False InvalidCertificateRef Cannot load CertificateRef default/shop: getting secret: secret \"shop\" not found"), "{said}");
-    let ip = proxy(&mut cluster);
-    let ask = |cluster: &mut Cluster, more: &str| {
+    let output = conditions(&mut cluster, "gateway door", ".status.listeners[1]");
+    assert!(output.contains("ResolvedRefs=False InvalidCertificateRef Cannot load CertificateRef default/shop: getting secret: secret \"shop\" not found"), "{output}");
+    let ip = proxy_ip(&mut cluster);
+    let request = |cluster: &mut Cluster, more: &str| {
         curl(cluster, &format!("{more} --resolve shop.example:443:{ip} https://shop.example/"))
     };
-    assert!(ask(&mut cluster, "-k").contains("404 page not found"));
-    apply(&mut cluster, &secret("shop", &["shop.example"]));
-    assert!(ask(&mut cluster, "-k").contains("hello from web"), "{}", ask(&mut cluster, "-k"));
-    assert!(ask(&mut cluster, "").contains("self-signed certificate"));
-    let said = conditions(&mut cluster, "gateway door", ".status");
-    assert!(said.contains("Accepted=True Accepted Gateway successfully scheduled"), "{said}");
+    assert!(request(&mut cluster, "-k").contains("404 page not found"));
+    apply(&mut cluster, &tls_secret("shop", &["shop.example"]));
+    assert!(request(&mut cluster, "-k").contains("hello from web"), "{}", request(&mut cluster, "-k"));
+    assert!(request(&mut cluster, "").contains("self-signed certificate"));
+    let output = conditions(&mut cluster, "gateway door", ".status");
+    assert!(output.contains("Accepted=True Accepted Gateway successfully scheduled"), "{output}");
 }

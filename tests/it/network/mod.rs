@@ -1,26 +1,26 @@
-//! Who reaches whom: rules, policies, plugins and doors, against models of their own.
+//! Network tests: Services, DNS, network policies, CNI plugins and ingress.
 
 mod dns;
-mod doors;
 mod fabric;
 mod gateway;
-mod lost;
-mod matrix;
+mod ingress;
+mod lost_requests;
 mod proxy;
+mod reachability;
+mod reference_model;
 mod services;
 mod trace;
 mod traffic;
-mod truth;
 
 use podlab::cluster::trace::{Source, Trace};
 use podlab::cluster::{Cluster, ClusterSpec, NetworkSpec, NodePool};
 use podlab::engine::SimDuration;
 use podlab::network::Plugin;
 
-use crate::ha::{cluster_with, kubectl_reading};
+use crate::ha::{cluster_with, kubectl_with_stdin};
 
-/// A cluster of three workers with a plugin that is installed, and these objects.
-fn cluster_of(plugin: Plugin, set_up: impl FnOnce(&mut ClusterSpec), manifests: &str) -> Cluster {
+/// Three worker nodes with `plugin` installed and `manifests` applied.
+fn cluster_with_plugin(plugin: Plugin, set_up: impl FnOnce(&mut ClusterSpec), manifests: &str) -> Cluster {
     let mut cluster = cluster_with(1, 3, 1, |spec| {
         spec.control_plane_nodes = true;
         spec.network = Some(NetworkSpec { plugin: Some(plugin), mtu: None });
@@ -28,8 +28,8 @@ fn cluster_of(plugin: Plugin, set_up: impl FnOnce(&mut ClusterSpec), manifests: 
         set_up(spec);
     });
     wait(&mut cluster, 60);
-    let said = kubectl_reading(&mut cluster, "apply -f -", Some(manifests));
-    assert!(!said.contains("rror"), "{said}");
+    let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifests));
+    assert!(!output.contains("rror"), "{output}");
     wait(&mut cluster, 30);
     cluster
 }

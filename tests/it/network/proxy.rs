@@ -1,13 +1,13 @@
-//! kube-proxy: whom each node leads a client to, what it remembers, and what it has not heard yet.
+//! Tests of kube-proxy: endpoint selection, session affinity, stale rules and conntrack.
 
 use podlab::cluster::trace::Source;
 use podlab::cluster::{Cluster, ClusterSpec, ComponentName, Fault, Input, NodePool};
 use podlab::network::Mode;
 
 use super::{trace_from, wait};
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
-/// Three servers that say who they are, and a visitor on another node.
+/// Three servers that respond with their hostname, and a client Pod.
 const SHOP: &str = "\
 apiVersion: apps/v1
 kind: Deployment
@@ -40,26 +40,26 @@ metadata: {name: open}
 spec: {selector: {app: web}, type: NodePort, ports: [{port: 80, targetPort: 8080, nodePort: 30080}]}
 ";
 
-fn world(set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
+fn shop_cluster(set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
     let mut cluster = cluster_with(1, 3, 1, set_up);
     wait(&mut cluster, 30);
-    let said = kubectl_reading(&mut cluster, "apply -f -", Some(SHOP));
-    assert!(!said.contains("rror"), "{said}");
+    let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(SHOP));
+    assert!(!output.contains("rror"), "{output}");
     wait(&mut cluster, 30);
     cluster
 }
 
-fn of_mode(mode: Mode) -> Cluster {
-    world(|spec| spec.kube_proxy.mode = mode)
+fn cluster_in_mode(mode: Mode) -> Cluster {
+    shop_cluster(|spec| spec.kube_proxy.mode = mode)
 }
 
-/// What `curl` prints in the visitor's Pod.
-fn ask(cluster: &mut Cluster, url: &str) -> String {
+/// Runs `curl` in the Pod `visitor`.
+fn curl(cluster: &mut Cluster, url: &str) -> String {
     kubectl(cluster, &format!("exec visitor -- curl -s -m 3 {url}"))
 }
 
-fn names(cluster: &mut Cluster, service: &str, times: usize) -> Vec<String> {
-    (0..times).map(|_| ask(cluster, &format!("http://{service}/hostname"))).collect()
+fn responders(cluster: &mut Cluster, service: &str, times: usize) -> Vec<String> {
+    (0..times).map(|_| curl(cluster, &format!("http://{service}/hostname"))).collect()
 }
 
 fn distinct(names: &[String]) -> usize {
@@ -68,66 +68,66 @@ fn distinct(names: &[String]) -> usize {
 
 #[test]
 fn endpoints_take_turns_with_ipvs_and_are_drawn_by_lot_without() {
-    let mut turns = of_mode(Mode::Ipvs);
-    let asked = names(&mut turns, "web", 6);
-    assert!(asked[0].starts_with("web-"), "{asked:?}");
-    assert_eq!((distinct(&asked[..3]), &asked[..3]), (3, &asked[3..]), "one after another");
+    let mut round_robin = cluster_in_mode(Mode::Ipvs);
+    let backends = responders(&mut round_robin, "web", 6);
+    assert!(backends[0].starts_with("web-"), "{backends:?}");
+    assert_eq!((distinct(&backends[..3]), &backends[..3]), (3, &backends[3..]), "one after another");
     for mode in [Mode::Iptables, Mode::Nftables] {
-        let mut lots = of_mode(mode);
-        let asked = names(&mut lots, "web", 24);
-        assert_eq!(distinct(&asked), 3, "{asked:?}");
-        assert_ne!(asked[..12], asked[12..], "no pattern");
+        let mut random = cluster_in_mode(mode);
+        let backends = responders(&mut random, "web", 24);
+        assert_eq!(distinct(&backends), 3, "{backends:?}");
+        assert_ne!(backends[..12], backends[12..], "no pattern");
     }
 }
 
 #[test]
 fn a_client_keeps_its_endpoint_for_as_long_as_the_service_says() {
-    let mut cluster = world(|_| ());
-    let first = names(&mut cluster, "sticky", 8);
+    let mut cluster = shop_cluster(|_| ());
+    let first = responders(&mut cluster, "sticky", 8);
     assert_eq!(distinct(&first), 1, "{first:?}");
     // More endpoints change nothing for a client that is known.
     kubectl(&mut cluster, "scale deployment web --replicas=6");
     wait(&mut cluster, 15);
-    assert_eq!(names(&mut cluster, "sticky", 4), first[..4]);
-    let shown = trace_from(&cluster, "visitor", "sticky", 80);
-    assert!(shown.hops.iter().any(|hop| hop.what.ends_with("the same as before (sessionAffinity: ClientIP)")));
-    // Its endpoint goes: another one is drawn, and kept.
+    assert_eq!(responders(&mut cluster, "sticky", 4), first[..4]);
+    let traced = trace_from(&cluster, "visitor", "sticky", 80);
+    assert!(traced.hops.iter().any(|hop| hop.what.ends_with("the same as before (sessionAffinity: ClientIP)")));
+    // When its endpoint is removed, the client sticks to a new one.
     kubectl(&mut cluster, &format!("delete pod {} --now", first[0]));
     wait(&mut cluster, 5);
-    let second = names(&mut cluster, "sticky", 4);
+    let second = responders(&mut cluster, "sticky", 4);
     assert!(distinct(&second) == 1 && second[0] != first[0], "{second:?}");
     let mut later = Vec::new();
     for _ in 0..6 {
         wait(&mut cluster, 61);
-        later.extend(names(&mut cluster, "sticky", 1));
+        later.extend(responders(&mut cluster, "sticky", 1));
     }
     assert!(distinct(&later) > 1, "after a minute it is a stranger: {later:?}");
 }
 
 #[test]
 fn each_mode_names_its_rules_and_treats_a_port_that_is_none_in_its_own_way() {
-    let mut told = String::new();
+    let mut transcript = String::new();
     for mode in Mode::ALL {
-        let mut cluster = of_mode(mode);
+        let mut cluster = cluster_in_mode(mode);
         let ip = kubectl(&mut cluster, "get service web -o jsonpath={.spec.clusterIP}");
         let node = kubectl(&mut cluster, "get node node-2 -o jsonpath={.status.addresses[0].address}");
         for (host, port) in [(&*ip, 80), (&*node, 30080), (&*ip, 81), ("10.96.200.200", 80)] {
             let trace = trace_from(&cluster, "visitor", host, port);
             let rule = trace.hops.iter().find(|hop| hop.hop == "rule").map_or(&trace.end, |hop| &hop.what);
-            told.push_str(&format!("{} {port}: {rule}\n", mode.as_str()));
+            transcript.push_str(&format!("{} {port}: {rule}\n", mode.as_str()));
         }
     }
-    // Addresses differ from run to run of the allocator's dice, hashes with them.
-    insta::assert_snapshot!(told);
+    // The addresses, and the hashes with them, depend on the allocator's random numbers.
+    insta::assert_snapshot!(transcript);
 }
 
 #[test]
 fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
-    let mut cluster = world(|_| ());
+    let mut cluster = shop_cluster(|_| ());
     let stop = Fault::StopComponent { component: ComponentName::KubeProxy, node: Some("node-3".into()) };
     cluster.submit(Input::Fault(stop));
     wait(&mut cluster, 1);
-    assert_eq!(ask(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200", "old rules go on leading");
+    assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200", "old rules go on leading");
     kubectl(&mut cluster, "delete pod -l app=web --now");
     kubectl(&mut cluster, "create service clusterip late --tcp=80:8080");
     kubectl(&mut cluster, "set selector service late app=web");
@@ -147,48 +147,48 @@ fn rules_stay_as_they_were_on_a_node_whose_kube_proxy_is_dead() {
             "lost at proxy on node-3: this node has no rule for {late}:80: the packet leaves, and nobody takes it (timeout)"
         )
     );
-    let shown = trace_from(&cluster, "visitor", "web", 80);
-    assert!(shown.hops.iter().any(|hop| hop.what.contains("rules of a kube-proxy that does not run any more")));
+    let traced = trace_from(&cluster, "visitor", "web", 80);
+    assert!(traced.hops.iter().any(|hop| hop.what.contains("rules of a kube-proxy that does not run any more")));
     let start = Fault::StartComponent { component: ComponentName::KubeProxy, node: Some("node-3".into()) };
     cluster.submit(Input::Fault(start));
     wait(&mut cluster, 2);
-    assert_eq!(ask(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200");
-    assert_eq!(ask(&mut cluster, "-o /dev/null -w %{http_code} http://late/"), "200");
+    assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200");
+    assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://late/"), "200");
 }
 
 #[test]
 fn a_full_connection_table_drops_new_connections_until_old_ones_are_forgotten() {
-    let mut cluster = world(|spec| spec.kube_proxy.conntrack_max = 40);
+    let mut cluster = shop_cluster(|spec| spec.kube_proxy.conntrack_max = 40);
     let mut codes = Vec::new();
     for _ in 0..50 {
-        codes.push(ask(&mut cluster, "-o /dev/null -w %{http_code} http://web/"));
+        codes.push(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"));
     }
     assert!(codes[0].ends_with("200") && !codes[49].contains("200"), "{codes:?}");
-    let shown = trace_from(&cluster, "visitor", "web", 80);
-    assert!(shown.end.contains("nf_conntrack: table full (40 of 40), dropping packet (timeout)"), "{}", shown.end);
+    let traced = trace_from(&cluster, "visitor", "web", 80);
+    assert!(traced.end.contains("nf_conntrack: table full (40 of 40), dropping packet (timeout)"), "{}", traced.end);
     assert!(cluster.network().conntrack.dropped("node-3") > 0);
     wait(&mut cluster, 125);
     let look = "debug node/node-3 -i --profile=sysadmin --image=nicolaka/netshoot:v0.13 -- dmesg";
     let log = crate::ha::kubectl(&mut cluster, look);
     assert!(log.contains("] nf_conntrack: nf_conntrack: table full, dropping packet"), "{log}");
-    assert_eq!(ask(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200");
+    assert_eq!(curl(&mut cluster, "-o /dev/null -w %{http_code} http://web/"), "200");
 }
 
 #[test]
 fn questions_that_race_cost_five_seconds_unless_they_go_one_by_one() {
-    let mut cluster = world(|spec| spec.kube_proxy.dns_race = 30);
+    let mut cluster = shop_cluster(|spec| spec.kube_proxy.dns_race = 30);
     let apart = "apiVersion: v1\nkind: Pod\nmetadata: {name: careful}\nspec: {dnsConfig: {options: [{name: single-request-reopen}]}, \
                  containers: [{name: shell, image: 'nginx:1.27'}]}\n";
-    kubectl_reading(&mut cluster, "apply -f -", Some(apart));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(apart));
     wait(&mut cluster, 15);
     let mut took = |pod: &str| -> Vec<u64> {
         (0..10)
             .map(|_| {
-                let began = cluster.now();
-                let said =
+                let started = cluster.now();
+                let output =
                     kubectl(&mut cluster, &format!("exec {pod} -- curl -s -o /dev/null -w %{{http_code}} http://web/"));
-                assert!(said == "200" || said.contains("exit code 6"), "{said}");
-                cluster.now().since(began).as_secs()
+                assert!(output == "200" || output.contains("exit code 6"), "{output}");
+                cluster.now().since(started).as_secs()
             })
             .collect()
     };
@@ -199,7 +199,7 @@ fn questions_that_race_cost_five_seconds_unless_they_go_one_by_one() {
 
 #[test]
 fn traffic_stays_in_its_zone_or_on_its_node_while_somebody_serves_there() {
-    let mut cluster = world(|spec| {
+    let mut cluster = shop_cluster(|spec| {
         let pool = |name: &str, zone: &str, count| NodePool {
             name: name.into(),
             count,
@@ -214,25 +214,25 @@ fn traffic_stays_in_its_zone_or_on_its_node_while_somebody_serves_there() {
              spec: {{nodeName: {node}, containers: [{{name: web, image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: [netexec]}}]}}\n"
         )
     };
-    let services = [("zonal", "PreferSameZone"), ("nodal", "PreferSameNode")].map(|(name, wish)| {
+    let services = [("zonal", "PreferSameZone"), ("nodal", "PreferSameNode")].map(|(name, distribution)| {
         format!(
             "---\napiVersion: v1\nkind: Service\nmetadata: {{name: {name}}}\n\
-             spec: {{selector: {{at: here}}, trafficDistribution: {wish}, ports: [{{port: 80, targetPort: 8080}}]}}\n"
+             spec: {{selector: {{at: here}}, trafficDistribution: {distribution}, ports: [{{port: 80, targetPort: 8080}}]}}\n"
         )
     });
     let text = ["node-1", "node-3", "far-1"].map(pods).concat() + &services.concat();
-    let said = kubectl_reading(&mut cluster, "apply -f -", Some(&text));
-    assert!(!said.contains("rror"), "{said}");
+    let output = kubectl_with_stdin(&mut cluster, "apply -f -", Some(&text));
+    assert!(!output.contains("rror"), "{output}");
     wait(&mut cluster, 20);
-    let zonal = names(&mut cluster, "zonal", 12);
+    let zonal = responders(&mut cluster, "zonal", 12);
     assert!(distinct(&zonal) == 2 && !zonal.contains(&"at-far-1".to_owned()), "{zonal:?}");
-    assert_eq!(names(&mut cluster, "nodal", 6), ["at-node-3"; 6]);
+    assert_eq!(responders(&mut cluster, "nodal", 6), ["at-node-3"; 6]);
     kubectl(&mut cluster, "delete pod at-node-3 --now");
     wait(&mut cluster, 3);
-    assert_eq!(names(&mut cluster, "nodal", 6), ["at-node-1"; 6], "the zone is next");
+    assert_eq!(responders(&mut cluster, "nodal", 6), ["at-node-1"; 6], "the zone is next");
     kubectl(&mut cluster, "delete pod at-node-1 --now");
     wait(&mut cluster, 3);
-    assert_eq!(names(&mut cluster, "zonal", 3), ["at-far-1"; 3], "and then whoever is left");
+    assert_eq!(responders(&mut cluster, "zonal", 3), ["at-far-1"; 3], "and then whoever is left");
     let slices = kubectl(
         &mut cluster,
         "get endpointslices -l kubernetes.io/service-name=nodal -o jsonpath={.items[0].endpoints[0].hints}",
@@ -242,10 +242,10 @@ fn traffic_stays_in_its_zone_or_on_its_node_while_somebody_serves_there() {
 
 #[test]
 fn a_server_sees_the_client_only_where_no_node_stands_in_between() {
-    let mut cluster = world(|_| ());
+    let mut cluster = shop_cluster(|_| ());
     let from = |cluster: &mut Cluster, url: &str| {
-        let said = ask(cluster, &format!("http://{url}/clientip"));
-        said.rsplit_once(':').map_or(said.clone(), |(ip, _)| ip.to_owned())
+        let output = curl(cluster, &format!("http://{url}/clientip"));
+        output.rsplit_once(':').map_or(output.clone(), |(ip, _)| ip.to_owned())
     };
     let own = kubectl(&mut cluster, "get pod visitor -o jsonpath={.status.podIP}");
     let node = kubectl(&mut cluster, "get node node-2 -o jsonpath={.status.addresses[0].address}");

@@ -1,11 +1,11 @@
-//! Services as objects: what the API server gives them, what it refuses, and what Pods learn of them.
+//! Tests of Service objects: defaults, validation, environment variables and endpoints.
 
 use podlab::cluster::{Cluster, NodePool};
 
 use super::{trace_from, wait};
-use crate::ha::{cluster_with, kubectl, kubectl_reading};
+use crate::ha::{cluster_with, kubectl, kubectl_with_stdin};
 
-fn world() -> Cluster {
+fn booted_cluster() -> Cluster {
     let mut cluster = cluster_with(1, 2, 1, |_| ());
     wait(&mut cluster, 20);
     cluster
@@ -20,9 +20,9 @@ const PORT: &str = "ports: [{port: 80}]";
 
 #[test]
 fn what_a_service_may_not_say() {
-    let mut cluster = world();
-    let mut told = String::new();
-    kubectl_reading(
+    let mut cluster = booted_cluster();
+    let mut transcript = String::new();
+    kubectl_with_stdin(
         &mut cluster,
         "apply -f -",
         Some(&service(
@@ -48,41 +48,45 @@ fn what_a_service_may_not_say() {
         "trafficDistribution: Near, PORT",
         "ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv4, IPv6], selector: {a: b}, PORT",
     ] {
-        let said = kubectl_reading(&mut cluster, "create -f -", Some(&service("x", &spec.replace("PORT", PORT))));
-        told.push_str(&format!("{spec}\n{said}\n"));
+        let output = kubectl_with_stdin(&mut cluster, "create -f -", Some(&service("x", &spec.replace("PORT", PORT))));
+        transcript.push_str(&format!("{spec}\n{output}\n"));
     }
-    insta::assert_snapshot!(told);
+    insta::assert_snapshot!(transcript);
 }
 
 #[test]
 fn what_a_service_is_given() {
-    let mut cluster = world();
-    let mut of = |spec: &str, path: &str| {
-        kubectl_reading(&mut cluster, "create -f -", Some(&service("x", &spec.replace("PORT", PORT))));
+    let mut cluster = booted_cluster();
+    let mut created_field = |spec: &str, path: &str| {
+        kubectl_with_stdin(&mut cluster, "create -f -", Some(&service("x", &spec.replace("PORT", PORT))));
         let got = kubectl(&mut cluster, &format!("get service x -o jsonpath={path}"));
         kubectl(&mut cluster, "delete service x");
         got
     };
     let families = "{.spec.ipFamilyPolicy}{.spec.ipFamilies}";
-    assert_eq!(of("selector: {a: b}, PORT", families), r#"SingleStack["IPv4"]"#);
-    assert_eq!(of("ipFamilyPolicy: PreferDualStack, selector: {a: b}, PORT", families), r#"PreferDualStack["IPv4"]"#);
-    assert_eq!(of("clusterIP: None", families), r#"RequireDualStack["IPv4","IPv6"]"#);
-    let check = of("type: LoadBalancer, externalTrafficPolicy: Local, PORT", "{.spec.healthCheckNodePort}");
+    assert_eq!(created_field("selector: {a: b}, PORT", families), r#"SingleStack["IPv4"]"#);
+    assert_eq!(
+        created_field("ipFamilyPolicy: PreferDualStack, selector: {a: b}, PORT", families),
+        r#"PreferDualStack["IPv4"]"#
+    );
+    assert_eq!(created_field("clusterIP: None", families), r#"RequireDualStack["IPv4","IPv6"]"#);
+    let check = created_field("type: LoadBalancer, externalTrafficPolicy: Local, PORT", "{.spec.healthCheckNodePort}");
     assert!((30_086..=32_767).contains(&check.parse::<u32>().unwrap()), "{check}");
-    assert_eq!(of("type: LoadBalancer, PORT", "{.spec.healthCheckNodePort}"), "");
-    let node_port = of("type: LoadBalancer, allocateLoadBalancerNodePorts: false, PORT", "{.spec.ports[0].nodePort}");
+    assert_eq!(created_field("type: LoadBalancer, PORT", "{.spec.healthCheckNodePort}"), "");
+    let node_port =
+        created_field("type: LoadBalancer, allocateLoadBalancerNodePorts: false, PORT", "{.spec.ports[0].nodePort}");
     assert_eq!(node_port, "");
-    // What a deleted Service had is free again.
+    // A deleted Service's node port can be reused.
     let fixed = "type: NodePort, ports: [{port: 80, nodePort: 30080}]";
     assert_eq!(
-        (of(fixed, "{.spec.ports[0].nodePort}"), of(fixed, "{.spec.ports[0].nodePort}")),
+        (created_field(fixed, "{.spec.ports[0].nodePort}"), created_field(fixed, "{.spec.ports[0].nodePort}")),
         ("30080".into(), "30080".into())
     );
 }
 
 #[test]
 fn a_pod_knows_by_its_environment_only_the_services_that_were_there_before_it() {
-    let mut cluster = world();
+    let mut cluster = booted_cluster();
     kubectl(&mut cluster, "create service clusterip early --tcp=80");
     wait(&mut cluster, 2);
     kubectl(&mut cluster, "run shell --image=busybox:1.36 -- sleep infinity");
@@ -121,14 +125,14 @@ spec:
 
 #[test]
 fn who_is_not_ready_is_reached_only_where_the_service_says_so_and_who_leaves_as_long_as_nobody_else_is_there() {
-    let mut cluster = world();
+    let mut cluster = booted_cluster();
     let services = service("strict", "selector: {app: never}, ports: [{port: 80, targetPort: 8080}]")
         + &service(
             "lax",
             "selector: {app: never}, publishNotReadyAddresses: true, ports: [{port: 80, targetPort: 8080}]",
         )
         + &service("last", "selector: {app: leaver}, ports: [{name: http, port: 80, targetPort: front}]");
-    kubectl_reading(&mut cluster, "apply -f -", Some(&(PODS.to_owned() + &services)));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(&(PODS.to_owned() + &services)));
     wait(&mut cluster, 20);
     let end = |cluster: &Cluster, host: &str| trace_from(cluster, "visitor", host, 80).end;
     assert!(

@@ -1,4 +1,4 @@
-//! `podlab trace` against a model of its own, and against what a real request in the Pod meets.
+//! Compares `podlab trace` with expected reachability and with real requests from Pods.
 
 use std::fmt::Write;
 
@@ -6,9 +6,9 @@ use podlab::cluster::Cluster;
 use podlab::cluster::trace::{Source, Trace};
 use podlab::engine::{SimDuration, SimTime};
 
-use crate::ha::{cluster, kubectl, kubectl_reading};
+use crate::ha::{cluster, kubectl, kubectl_with_stdin};
 
-const WORLD: &str = "\
+const MANIFESTS: &str = "\
 apiVersion: v1
 kind: Pod
 metadata: {name: web, labels: {app: web}}
@@ -60,10 +60,10 @@ metadata: {name: nobody}
 spec: {selector: {app: nobody}, ports: [{port: 80}]}
 ";
 
-fn world() -> Cluster {
+fn cluster_with_services() -> Cluster {
     let mut cluster = cluster(1, 2, 1);
     cluster.run_until(SimTime::from_secs(25));
-    kubectl_reading(&mut cluster, "apply -f -", Some(WORLD));
+    kubectl_with_stdin(&mut cluster, "apply -f -", Some(MANIFESTS));
     cluster.run_until(cluster.now() + SimDuration::from_secs(20));
     cluster
 }
@@ -76,14 +76,14 @@ fn node_ip(cluster: &mut Cluster, node: &str) -> String {
     kubectl(cluster, &format!("get node {node} -o jsonpath={{.status.addresses[0].address}}"))
 }
 
-/// What each Service promises to a Pod on `node`, while its only endpoint is on node-1. It knows nothing of rules.
-fn is_promised(from: &str, target: &str) -> bool {
+/// Expected reachability by Service semantics alone, with the only endpoint on node-1.
+fn should_reach(from: &str, target: &str) -> bool {
     let is_beside = from == "beside";
     match target {
         "web:80" | "bare:8080" | "first:30080" | "second:30080" | "first:30081" => true,
         "near:80" => is_beside,
-        // The node that is asked has no endpoint; only what is on it comes through: to kube-proxy, traffic of the node's own Pods is
-        // not external (`pkg/proxy/iptables/proxier.go`, the chain `KUBE-EXT-…`).
+        // This node has no endpoint, so only its own Pods get through: kube-proxy does not treat their traffic as external
+        // (`pkg/proxy/iptables/proxier.go`, the chain `KUBE-EXT-…`).
         "second:30081" => !is_beside,
         "wrong:80" | "nobody:80" | "web:81" | "bare:80" | "nosuch:80" => false,
         other => panic!("no promise about {other}"),
@@ -92,7 +92,7 @@ fn is_promised(from: &str, target: &str) -> bool {
 
 #[test]
 fn what_is_traced_is_what_is_promised_and_what_happens() {
-    let mut cluster = world();
+    let mut cluster = cluster_with_services();
     let nodes = [("first", node_ip(&mut cluster, "node-1")), ("second", node_ip(&mut cluster, "node-2"))];
     let targets = [
         "web:80",
@@ -117,7 +117,7 @@ fn what_is_traced_is_what_is_promised_and_what_happens() {
             let line = format!("exec {from} -- curl -s -m 3 -o /dev/null -w %{{http_code}} http://{host}:{port}/");
             let answered = kubectl(&mut cluster, &line);
             let happened = answered.starts_with("200");
-            if traced.arrives != is_promised(from, target) || traced.arrives != happened {
+            if traced.arrives != should_reach(from, target) || traced.arrives != happened {
                 writeln!(differences, "{from} to {target}: {traced:?}, curl: {answered}").unwrap();
             }
         }
@@ -127,7 +127,7 @@ fn what_is_traced_is_what_is_promised_and_what_happens() {
 
 #[test]
 fn a_trace_says_at_which_hop_a_request_dies_and_why() {
-    let mut cluster = world();
+    let mut cluster = cluster_with_services();
     let end = |cluster: &Cluster, host: &str, port| trace(cluster, "far", host, port).end;
     assert_eq!(end(&cluster, "web", 80), "arrives at pod/web, port 8080");
     let wrong = end(&cluster, "wrong", 80);

@@ -1,4 +1,4 @@
-//! Nodes that run short of memory, disk or inodes: who goes, when, and what it is told.
+//! Tests of node-pressure eviction (memory, disk, inodes) and image garbage collection.
 
 use podlab::engine::SimDuration;
 use podlab::machine::Credentials;
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::harness::World;
 
 /// A Pod that keeps `amount` in memory.
-fn eater(name: &str, amount: &str, requests: &str) -> Value {
+fn memory_hog(name: &str, amount: &str, requests: &str) -> Value {
     let env = json!([{"name": "START", "value": amount}, {"name": "TO", "value": amount}]);
     json!({"metadata": {"name": name}, "spec": {"terminationGracePeriodSeconds": 5, "containers": [
         {"name": "app", "image": "podlab/memory-hog", "env": env, "resources": {"requests": {"memory": requests}}}]}})
@@ -32,11 +32,11 @@ fn a_full_disk_costs_unused_images_first_and_then_pods() {
     world.apply(Kind::Pod, sleeper("small", "true"));
     world.apply(Kind::Pod, sleeper("large", "dd if=/dev/zero of=/big bs=1M count=1000"));
     world.run_for(5);
-    world.story();
-    // Nothing is left: images alone cannot help.
+    world.take_timeline();
+    // With no free space, removing images is not enough.
     world.machine.fill_disk(0);
     world.run_for(45);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     11.402 Warning EvictionThresholdMet Attempting to reclaim ephemeral-storage
     11.402 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 6442451200, available: 0. Container app was using 1048576127, request is 0, has larger consumption of ephemeral-storage. 
     11.402 status Running app+Running#0
@@ -50,7 +50,7 @@ fn a_full_disk_costs_unused_images_first_and_then_pods() {
     ");
     assert!(condition(&world, "DiskPressure"));
     assert_eq!(world.machine.image_status("nginx:1.27").unwrap(), None, "nobody used it");
-    // What comes now is refused, whatever it tolerates.
+    // New Pods are rejected, whatever they tolerate.
     world.apply(Kind::Pod, sleeper("late", "true"));
     world.run_for(1);
     let status = &world.pod("late").status;
@@ -76,8 +76,8 @@ fn a_disk_without_inodes_is_full_although_there_is_room() {
     world.apply(Kind::Pod, sleeper("web", "true"));
     world.run_for(5);
     world.machine.fill_inodes();
-    let (said, code) = world.exec("web", &["touch", "/tmp/one-more"]).unwrap();
-    assert_eq!((said.trim_end(), code), ("touch: /tmp/one-more: No space left on device", 1));
+    let (output, code) = world.exec("web", &["touch", "/tmp/one-more"]).unwrap();
+    assert_eq!((output.trim_end(), code), ("touch: /tmp/one-more: No space left on device", 1));
     world.run_for(11);
     let status = &world.pod("web").status;
     assert_eq!(status.reason.as_deref(), Some("Evicted"));
@@ -86,20 +86,20 @@ fn a_disk_without_inodes_is_full_although_there_is_room() {
 
 #[test]
 fn a_soft_threshold_waits_for_its_grace_period_and_lets_the_pod_end_in_peace() {
-    let mut world = World::with(
+    let mut world = World::with_config(
         "evictionSoft: {nodefs.available: 50%}\nevictionSoftGracePeriod: {nodefs.available: 1m}\nevictionMaxPodGracePeriod: 3\n",
     );
     let mut pod = sleeper("deaf", "true");
     pod["spec"]["terminationGracePeriodSeconds"] = 20.into();
     world.apply(Kind::Pod, pod);
     world.run_for(5);
-    world.story();
+    world.take_timeline();
     world.machine.fill_disk(15 << 30);
     world.run_for(50);
     assert!(condition(&world, "DiskPressure"), "the pressure is told at once");
     assert_eq!(world.pod("deaf").phase(), "Running", "and nobody has to go yet");
     world.run_for(40);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     11.402 Normal NodeHasDiskPressure Node node-1 status is now: NodeHasDiskPressure
     72.254 Warning EvictionThresholdMet Attempting to reclaim ephemeral-storage
     72.254 Warning Evicted The node was low on resource: ephemeral-storage. Threshold quantity: 20Gi, available: 15Gi. 
@@ -116,15 +116,15 @@ fn images_that_nobody_uses_make_room_when_the_disk_is_at_85_percent() {
     world.apply(Kind::Pod, sleeper("web", "true"));
     world.run_for(5);
     let capacity = world.machine.config().disk_bytes;
-    // Above the threshold of evictions, so that only the regular clean-up acts.
+    // Stay above the eviction threshold, so that only image garbage collection acts.
     world.machine.fill_disk(capacity / 100 * 15 + (1 << 20));
-    // An image must have been known for two minutes, and is looked for every five.
+    // Garbage collection runs every five minutes and skips images known for less than two.
     world.run_for(610);
     assert!(world.machine.image_status("busybox:1.36").unwrap().is_some(), "a container uses it");
     assert_eq!(world.machine.image_status("nginx:1.27").unwrap(), None);
-    let story = world.story();
-    let failed = story.lines().find(|line| line.contains("FreeDiskSpaceFailed")).unwrap();
-    // At its first look it does not know yet how long the image has been there.
+    let timeline = world.take_timeline();
+    let failed = timeline.lines().find(|line| line.contains("FreeDiskSpaceFailed")).unwrap();
+    // On the first run the image's age is not known yet.
     insta::assert_snapshot!(failed, @"306.021 Warning FreeDiskSpaceFailed Insufficient free disk space on the node's image filesystem (85% of 40.0 GiB used). Failed to free sufficient space by deleting unused images (freed 0 bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.");
 }
 
@@ -146,9 +146,9 @@ fn a_registry_that_wants_a_login_lets_in_whoever_has_one() {
 
 #[test]
 fn memory_that_runs_short_costs_the_pod_that_is_furthest_above_its_request() {
-    let mut world = World::with("evictionHard: {memory.available: 1Gi}\n");
-    world.apply(Kind::Pod, eater("modest", "1200Mi", "1Gi"));
-    world.apply(Kind::Pod, eater("greedy", "2000Mi", "100Mi"));
+    let mut world = World::with_config("evictionHard: {memory.available: 1Gi}\n");
+    world.apply(Kind::Pod, memory_hog("modest", "1200Mi", "1Gi"));
+    world.apply(Kind::Pod, memory_hog("greedy", "2000Mi", "100Mi"));
     world.run_for(25);
     let status = &world.pod("greedy").status;
     assert_eq!((status.reason.as_deref(), world.pod("modest").phase()), (Some("Evicted"), "Running"));

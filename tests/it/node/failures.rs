@@ -14,7 +14,7 @@ fn a_container_that_fails_at_once_is_started_again_after_10_20_and_40_seconds() 
         {"name": "bad", "image": "busybox:1.36", "command": ["sh", "-c", "echo dying; exit 1"]}]}}),
     );
     world.run_for(40);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending bad-ContainerCreating#0
     6.505 status Pending bad-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -45,7 +45,7 @@ fn an_image_that_is_not_there_is_pulled_again_and_again() {
         {"name": "web", "image": "nginx:nope"}]}}),
     );
     world.run_for(30);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending web-ContainerCreating#0
     6.505 status Pending web-ContainerCreating#0
     6.505 Normal Pulling Pulling image "nginx:nope"
@@ -75,7 +75,7 @@ fn an_image_that_may_not_be_pulled_and_one_that_is_no_name() {
         {"name": "wrong", "image": "UPPER/Case:1"}]}}),
     );
     world.run_for(3);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending never-ContainerCreating#0
     6.505 status Pending never-ContainerCreating#0
     6.505 Warning ErrImageNeverPull Container image "nosuch:1.0" is not present with pull policy of Never
@@ -102,7 +102,7 @@ fn a_command_that_does_not_exist() {
         {"name": "app", "image": "busybox:1.36", "command": ["nginxx", "-g"]}]}}),
     );
     world.run_for(5);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -127,7 +127,7 @@ fn a_config_map_that_is_not_there_and_then_is() {
     world.run_for(16);
     world.apply(Kind::ConfigMap, json!({"metadata": {"name": "conf"}, "data": {"mode": "fast"}}));
     world.run_for(16);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -149,7 +149,7 @@ fn an_init_container_that_fails_for_good() {
         "initContainers": [{"name": "prep", "image": "busybox:1.36", "command": ["sh", "-c", "echo no database; exit 4"]}],
         "containers": [{"name": "app", "image": "busybox:1.36", "command": ["sleep", "600"]}]}}));
     world.run_for(5);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending prep-PodInitializing#0 app-PodInitializing#0
     6.505 status Pending prep-PodInitializing#0 app-PodInitializing#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -199,7 +199,7 @@ fn init_containers_run_in_order_and_a_sidecar_stays() {
     world.run_for(8);
     world.delete("web", None);
     world.run_for(8);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending first-PodInitializing#0 proxy-PodInitializing#0 app-PodInitializing#0
     6.505 status Pending first-PodInitializing#0 proxy-PodInitializing#0 app-PodInitializing#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -232,7 +232,7 @@ fn a_process_beyond_its_memory_limit() {
          "resources": {"limits": {"memory": "24Mi"}}}]}}),
     );
     world.run_for(10);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -253,7 +253,7 @@ fn a_pod_that_does_not_fit_is_refused() {
         {"name": "app", "image": "busybox:1.36", "resources": {"requests": {"cpu": "3"}}}]}}),
     );
     world.run_for(2);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     6.005 Warning OutOfcpu Node didn't have enough resource: cpu, requested: 3000, used: 0, capacity: 2000
     6.005 status Failed 
     ");
@@ -273,7 +273,7 @@ fn containers_run_on_while_the_api_is_away_and_are_told_of_later() {
     world.run_for(10);
     world.is_api_up = true;
     world.run_for(15);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -294,11 +294,11 @@ fn a_kubelet_that_begins_anew_goes_on_with_what_runs() {
     );
     world.run_for(5);
     let before = world.pod("web").status.clone();
-    world.lines.clear();
+    world.timeline.clear();
     world.restart_kubelet();
     world.run_for(5);
     assert_eq!(before, world.pod("web").status);
-    assert!(!world.story().contains("Created"));
+    assert!(!world.take_timeline().contains("Created"));
 }
 
 #[test]
@@ -311,13 +311,13 @@ fn a_node_that_lost_its_power_runs_its_pods_in_new_sandboxes() {
         "containers": [{"name": "app", "image": "busybox:1.36", "command": ["sleep", "600"]}]}}),
     );
     world.run_for(6);
-    world.lines.clear();
+    world.timeline.clear();
     let now = world.now;
     world.machine.power_off(now, podlab::engine::CauseId::NONE);
     world.machine.power_on(now);
     world.restart_kubelet();
     world.run_for(6);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     12.000 Normal Starting Starting kubelet.
     12.000 Warning InvalidDiskCapacity invalid capacity 0 on image filesystem
     12.000 Normal NodeAllocatableEnforced Updated Node Allocatable limit across pods
@@ -348,7 +348,7 @@ fn a_static_pod_has_a_mirror_that_comes_back_when_it_is_deleted() {
     world.run_for(5);
     world.remove_mirror("etcd-node-1");
     world.run_for(5);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending etcd-ContainerCreating#0
     6.500 status Pending etcd-ContainerCreating#0
     6.500 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod

@@ -1,4 +1,4 @@
-//! The end of a container: signals, hooks, grace.
+//! Tests of container shutdown: signals, lifecycle hooks and grace periods.
 
 use podlab::model::Kind;
 use serde_json::json;
@@ -15,12 +15,12 @@ fn a_shell_with_a_trap_leaves_with_its_own_code() {
          ["sh", "-c", "trap 'echo got TERM, cleaning up; exit 7' TERM; echo up; while :; do sleep 1; done"]}]}}),
     );
     world.run_for(5);
-    world.lines.clear();
+    world.timeline.clear();
     world.delete("polite", None);
     world.run_for(1);
     let log = world.logs("polite", false);
     world.run_for(4);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     11.000 delete
     11.005 Normal Killing Stopping container app
     11.925 status Failed app-Error(7)#0
@@ -43,12 +43,12 @@ fn pre_stop_runs_before_the_signal() {
                 "echo preStop begins > /proc/1/fd/1; sleep 2; echo preStop ends > /proc/1/fd/1"]}}}}]}}),
     );
     world.run_for(5);
-    world.lines.clear();
+    world.timeline.clear();
     world.delete("hooked", None);
     world.run_for(3);
     let log = world.logs("hooked", false);
     world.run_for(5);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     11.000 delete
     11.005 Normal Killing Stopping container app
     13.925 status Succeeded app-Completed(0)#0
@@ -73,10 +73,10 @@ fn a_pre_stop_that_takes_too_long_leaves_two_seconds() {
          "lifecycle": {"preStop": {"sleep": {"seconds": 60}}}}]}}),
     );
     world.run_for(5);
-    world.lines.clear();
+    world.timeline.clear();
     world.delete("slow", None);
     world.run_for(10);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     11.000 delete
     11.005 Normal Killing Stopping container app
     18.255 status Failed app-Error(137)#0
@@ -108,13 +108,13 @@ fn forced_deletion_takes_the_object_at_once_and_the_process_later() {
         {"name": "app", "image": "busybox:1.36", "command": ["sleep", "600"]}]}}),
     );
     world.run_for(5);
-    world.lines.clear();
+    world.timeline.clear();
     world.delete("deaf", Some(0));
     world.run_for(2);
     assert_eq!(world.machine.sandboxes().count(), 1);
     world.run_for(5);
     assert_eq!(world.machine.sandboxes().count(), 0);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     11.000 delete
     11.000 removed pods/default/deaf
     11.005 Normal Killing Stopping container app

@@ -1,4 +1,4 @@
-//! The machine from inside, as `kubectl debug node/…` opens it: its files below `/host`, its tools after `chroot /host`.
+//! Tests of host access as with `kubectl debug node/…`: files under `/host`, tools after `chroot /host`.
 
 use podlab::model::Kind;
 use serde_json::json;
@@ -83,7 +83,7 @@ fn whoever_takes_the_root_of_the_machine_asks_its_runtime() {
     mark
     ");
     world.run_for(5);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod

@@ -1,11 +1,10 @@
-//! A kubelet on a real machine: what it writes, and when. The texts are those of the recordings of a real node.
+//! Tests of a kubelet on a simulated machine: what it writes, and when. The expected texts were recorded on a real node.
 
-mod endings;
 mod eviction;
 mod failures;
 mod harness;
 mod hooks;
-mod life;
+mod lifecycle;
 mod machine;
 mod permissions;
 mod probes;
@@ -13,5 +12,6 @@ mod processes;
 mod restarts;
 mod shutdown;
 mod static_pods;
-mod stuck;
+mod stuck_terminating;
+mod termination;
 mod volumes;

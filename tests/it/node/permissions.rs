@@ -1,5 +1,5 @@
-//! Who may write what: users, groups, read-only roots. The Pod is that of the page "Configure a Security Context" of the
-//! documentation, with what it prints there.
+//! Tests of file permissions under a security context: users, groups, read-only root. The Pod and its output are from the
+//! Kubernetes documentation page "Configure a Security Context".
 
 use podlab::model::Kind;
 use serde_json::json;

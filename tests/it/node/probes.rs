@@ -1,4 +1,4 @@
-//! Probes: what they say, and what follows from it.
+//! Tests of liveness, readiness and startup probes.
 
 use podlab::model::Kind;
 use serde_json::json;
@@ -12,7 +12,7 @@ fn a_liveness_probe_that_fails_restarts_the_container() {
         {"name": "app", "image": "busybox:1.36", "command": ["sh", "-c", "touch /tmp/ok; sleep 4; rm /tmp/ok; sleep 600"],
          "livenessProbe": {"exec": {"command": ["cat", "/tmp/ok"]}, "periodSeconds": 1, "failureThreshold": 2}}]}}));
     world.run_for(12);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -40,7 +40,7 @@ fn a_readiness_probe_decides_alone() {
     assert_eq!(world.exec("slow", &["touch", "/tmp/ready"]), Ok((String::new(), 0)));
     world.run_for(2);
     assert!(world.pod("slow").is_ready());
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -61,7 +61,7 @@ fn http_and_tcp_probes_tell_why() {
          "livenessProbe": {"httpGet": {"port": "http", "path": "/healthz"}, "failureThreshold": 10},
          "readinessProbe": {"tcpSocket": {"port": 80}}}]}}));
     world.run_for(4);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -83,7 +83,7 @@ fn a_startup_probe_holds_the_others_back() {
          "livenessProbe": {"exec": {"command": ["cat", "/tmp/up"]}, "periodSeconds": 1, "failureThreshold": 1}}]}}),
     );
     world.run_for(8);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.505 status Pending app-ContainerCreating#0
     6.505 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -112,8 +112,11 @@ fn a_grpc_probe_asks_the_health_service() {
     world.run_for(15);
     assert!(world.pod("go").is_ready());
     assert!(!world.pod("early").is_ready() && !world.pod("closed").is_ready());
-    let story = world.story();
-    assert!(story.contains("Readiness probe failed: service unhealthy (responded with \"NOT_SERVING\")"), "{story}");
-    assert!(story.contains("Readiness probe failed: timeout: failed to connect service \"10.244."), "{story}");
-    assert!(story.contains(":9999\" within 1s: context deadline exceeded"), "{story}");
+    let timeline = world.take_timeline();
+    assert!(
+        timeline.contains("Readiness probe failed: service unhealthy (responded with \"NOT_SERVING\")"),
+        "{timeline}"
+    );
+    assert!(timeline.contains("Readiness probe failed: timeout: failed to connect service \"10.244."), "{timeline}");
+    assert!(timeline.contains(":9999\" within 1s: context deadline exceeded"), "{timeline}");
 }

@@ -1,4 +1,4 @@
-//! Processes of a Pod: who collects the dead, who sees whom, how many there may be, how fast they run.
+//! Tests of a Pod's processes: zombie reaping, shared namespaces, PID limits and CPU limits.
 
 use podlab::model::Kind;
 use serde_json::{Value, json};
@@ -17,7 +17,7 @@ fn pod(name: &str, script: &str, spec: Value) -> Value {
 #[test]
 fn orphans_become_zombies_where_pid_1_collects_nobody() {
     let mut world = World::new();
-    // The middle one ends before its child, which then belongs to PID 1.
+    // The inner shell exits before its child, which is reparented to PID 1.
     let script = "sh -c 'sleep 3 & exit 0'; exec tail -f /dev/null";
     world.apply(Kind::Pod, pod("deaf", script, json!({})));
     world.apply(Kind::Pod, pod("shell", "sh -c 'sleep 3 & exit 0'; while :; do sleep 1; done", json!({})));
@@ -118,7 +118,7 @@ fn a_pod_in_the_network_of_its_machine_shares_its_name_and_ports() {
 
 #[test]
 fn a_pod_has_no_more_processes_than_the_kubelet_allows() {
-    let mut world = World::with("podPidsLimit: 5");
+    let mut world = World::with_config("podPidsLimit: 5");
     world.apply(
         Kind::Pod,
         pod("many", "for i in 1 2 3 4 5 6; do sleep 600 & done; wait", json!({"restartPolicy": "Never"})),
@@ -137,13 +137,13 @@ fn a_tenth_of_a_processor_is_ten_times_as_slow() {
         one["spec"]["containers"][0]["resources"] = limits(cpu);
         world.apply(Kind::Pod, one);
     }
-    let begin = world.now.as_secs();
+    let start = world.now.as_secs();
     let mut done = Vec::new();
-    while done.len() < 2 && world.now.as_secs() < begin + 60 {
+    while done.len() < 2 && world.now.as_secs() < start + 60 {
         world.run_for(1);
         for name in ["fast", "slow"] {
             if !done.iter().any(|(known, _)| *known == name) && world.logs_of(name, "app") == "done\n" {
-                done.push((name, world.now.as_secs() - begin));
+                done.push((name, world.now.as_secs() - start));
             }
         }
     }
@@ -161,7 +161,7 @@ fn a_tenth_of_a_processor_is_ten_times_as_slow() {
 
 #[test]
 fn whole_processors_belong_to_guaranteed_pods_alone() {
-    let mut world = World::with("cpuManagerPolicy: static\nreservedSystemCPUs: \"0\"");
+    let mut world = World::with_config("cpuManagerPolicy: static\nreservedSystemCPUs: \"0\"");
     let mut own = pod("own", "exec sleep 3600", json!({}));
     let whole = json!({"cpu": "1", "memory": "64Mi"});
     own["spec"]["containers"][0]["resources"] = json!({"limits": whole, "requests": whole});
@@ -182,12 +182,12 @@ fn whole_processors_belong_to_guaranteed_pods_alone() {
     0
     ");
     insta::assert_snapshot!(world.host_file("/var/lib/kubelet/cpu_manager_state"), @r#"{"defaultCpuSet":"0","entries":{"uid-own":{"app":"1"}},"policyName":"static"}"#);
-    world.story();
-    // The last processor is the system's.
+    world.take_timeline();
+    // The remaining CPU is reserved for the system.
     own["metadata"]["name"] = "late".into();
     world.apply(Kind::Pod, own);
     world.run_for(2);
-    insta::assert_snapshot!(world.story(), @"
+    insta::assert_snapshot!(world.take_timeline(), @"
     15.005 Warning UnexpectedAdmissionError Allocate failed due to not enough cpus available to satisfy request: requested=1, available=0, which is unexpected
     15.005 status Failed
     ");

@@ -1,4 +1,4 @@
-//! When containers are started again, to the second.
+//! Tests of container restart back-off and restart rules.
 
 use podlab::model::Kind;
 use serde_json::json;
@@ -23,7 +23,7 @@ fn starts(world: &mut World, seconds: u64) -> Vec<u64> {
     seen.into_iter().map(|at| at - first).collect()
 }
 
-fn dying() -> serde_json::Value {
+fn crashing_pod() -> serde_json::Value {
     json!({"metadata": {"name": "bad"}, "spec": {"containers": [
         {"name": "bad", "image": "busybox:1.36", "command": ["false"]}]}})
 }
@@ -31,7 +31,7 @@ fn dying() -> serde_json::Value {
 #[test]
 fn restarts_wait_10_20_40_80_160_and_then_300_seconds() {
     let mut world = World::new();
-    world.apply(Kind::Pod, dying());
+    world.apply(Kind::Pod, crashing_pod());
     // The first restart is immediate; each of the others follows the end of the one before.
     let starts = starts(&mut world, 1_300);
     let waits: Vec<u64> = starts.windows(2).map(|pair| pair[1] - pair[0]).collect();
@@ -40,8 +40,8 @@ fn restarts_wait_10_20_40_80_160_and_then_300_seconds() {
 
 #[test]
 fn a_node_may_let_them_wait_for_less() {
-    let mut world = World::with("crashLoopBackOff: {maxContainerRestartPeriod: 15s}\n");
-    world.apply(Kind::Pod, dying());
+    let mut world = World::with_config("crashLoopBackOff: {maxContainerRestartPeriod: 15s}\n");
+    world.apply(Kind::Pod, crashing_pod());
     let starts = starts(&mut world, 60);
     let waits: Vec<u64> = starts.windows(2).map(|pair| pair[1] - pair[0]).collect();
     insta::assert_snapshot!(format!("{waits:?}"), @"[1, 10, 15, 16, 15]");
@@ -63,7 +63,7 @@ fn the_end_of_one_container_restarts_all_when_its_rule_says_so() {
         "volumes": [{"name": "data", "emptyDir": {}}]}}),
     );
     world.run_for(20);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending prep-PodInitializing#0 leader-PodInitializing#0 worker-PodInitializing#0
     6.805 status Pending prep-PodInitializing#0 leader-PodInitializing#0 worker-PodInitializing#0
     6.805 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod

@@ -1,4 +1,4 @@
-//! A machine that is shut down in order.
+//! Tests of graceful node shutdown.
 
 use podlab::model::Kind;
 use serde_json::{Value, json};
@@ -12,18 +12,18 @@ fn pod(name: &str, priority: i32, script: &str) -> Value {
 
 #[test]
 fn ordinary_pods_end_first_and_critical_ones_get_what_is_kept_for_them() {
-    let mut world = World::with("shutdownGracePeriod: 15s\nshutdownGracePeriodCriticalPods: 5s\n");
+    let mut world = World::with_config("shutdownGracePeriod: 15s\nshutdownGracePeriodCriticalPods: 5s\n");
     let polite = "trap 'echo bye; exit 0' TERM; while :; do sleep 1; done";
     world.apply(Kind::Pod, pod("polite", 0, polite));
     world.apply(Kind::Pod, pod("deaf", 0, "sleep 3600; true"));
     world.apply(Kind::Pod, pod("dns", 2_000_000_000, polite));
     world.run_for(6);
-    world.story();
+    world.take_timeline();
     assert!(world.shut_down());
     world.run_for(1);
     world.apply(Kind::Pod, pod("late", 0, polite));
     world.run_for(20);
-    insta::assert_snapshot!(world.story(), @r"
+    insta::assert_snapshot!(world.take_timeline(), @r"
     12.000 Normal Shutdown Shutdown manager detected shutdown event
     12.000 Normal NodeNotReady Node node-1 status is now: NodeNotReady
     12.000 status Running app+Running#0

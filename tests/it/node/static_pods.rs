@@ -1,4 +1,4 @@
-//! Pods that somebody puts on a node by a file, without the API server.
+//! Tests of static Pods.
 
 use podlab::model::Kind;
 use serde_json::json;
@@ -12,14 +12,14 @@ fn a_file_is_a_pod_an_edit_is_another_one_and_without_the_file_it_is_gone() {
     let mut world = World::new();
     world.set_manifest("web.yaml", Some(WEB));
     world.run_for(12);
-    let running = world.story();
+    let running = world.take_timeline();
     world.set_manifest("web.yaml", Some(&WEB.replace("36000", "9999")));
     world.run_for(20);
-    let edited = world.story();
+    let edited = world.take_timeline();
     assert_eq!(world.pod("web-node-1").spec.containers[0].command.as_ref().unwrap()[1], "9999");
     world.set_manifest("web.yaml", None);
     world.run_for(15);
-    insta::assert_snapshot!([running, edited, world.story()].join("\n---\n"), @r#"
+    insta::assert_snapshot!([running, edited, world.take_timeline()].join("\n---\n"), @r#"
     11.407 status Pending app-ContainerCreating#0
     11.902 status Pending app-ContainerCreating#0
     11.902 Normal Pulled Container image "busybox:1.36" already present on machine and can be accessed by the pod
@@ -47,7 +47,7 @@ fn a_file_that_is_no_pod_is_passed_over() {
     world.set_manifest("bad.yaml", Some("kind: Deployment\n"));
     world.set_manifest("worse.yaml", Some("a: [\n"));
     world.run_for(12);
-    assert_eq!(world.story(), "");
+    assert_eq!(world.take_timeline(), "");
     assert_eq!(world.kubelet.workers().count(), 0);
 }
 

@@ -1,4 +1,4 @@
-//! Volumes in containers.
+//! Tests of volume mounts in containers.
 
 use podlab::model::Kind;
 use serde_json::json;
@@ -56,7 +56,7 @@ fn a_volume_that_cannot_be_mounted_says_so() {
         "containers": [{"name": "app", "image": "busybox:1.36", "command": ["sleep", "600"], "volumeMounts": [
             {"name": "cfg", "mountPath": "/a"}, {"name": "data", "mountPath": "/b"}, {"name": "host", "mountPath": "/c"}]}]}}));
     world.run_for(4);
-    insta::assert_snapshot!(world.story(), @r#"
+    insta::assert_snapshot!(world.take_timeline(), @r#"
     6.005 status Pending app-ContainerCreating#0
     6.305 Warning FailedMount MountVolume.SetUp failed for volume "host" : hostPath type check failed: /data is not a directory
     6.310 Warning FailedMount MountVolume.SetUp failed for volume "cfg" : configmap "none" not found

@@ -1,9 +1,9 @@
-//! Random scripts: built from the grammar of the shell, now and then with a piece of nonsense.
+//! proptest strategies for random shell scripts, occasionally with garbage appended.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-/// Words, from plain to nasty.
+/// Arguments, from ordinary ones to edge cases.
 const WORDS: &[&str] = &[
     "a",
     "'b c'",
@@ -52,7 +52,7 @@ const WORDS: &[&str] = &[
     "$(cat /tmp/f)",
 ];
 
-/// Commands that want words behind them.
+/// Commands to which arguments are appended.
 const COMMANDS: &[&str] = &[
     "echo",
     "printf",

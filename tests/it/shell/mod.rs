@@ -1,38 +1,36 @@
-//! The shell: the same scripts through podlab's and through the real ones of this machine, byte for byte.
+//! Differential tests: the same scripts run in podlab's shell and in the host's real shells must give identical output.
 //!
-//! `scripts/` holds them, one file for a subject, one script after each line that begins with `###`. Nothing is written down of
-//! what they print: the real dash and bash (and busybox, where it is installed) are asked each time. They sleep less: a second
-//! of a script is [`SCALE`] of theirs. A title that ends in `(not busybox)` leaves that family out.
+//! `scripts/` has one file per topic; each script follows a line that begins with `###`. No expected output is stored: the real
+//! dash and bash (and busybox, if installed) run every time, with `sleep` shortened by [`MILLIS_PER_SECOND`]. A title that ends
+//! in `(not busybox)` skips that shell.
 
+mod fuzz;
 mod grammar;
 mod pid_one;
 mod podlab_shell;
-mod real;
-mod survival;
+mod real_shell;
 
 use std::path::Path;
 
 use podlab_shell::Sandbox;
-use real::Real;
+use real_shell::RealShell;
 
-/// How long a second of a script is for a real shell, in milliseconds; longer when it is asked again.
-const SCALE: [u32; 3] = [50, 200, 800];
+/// Real milliseconds per second of `sleep`, for the first attempt and each retry.
+const MILLIS_PER_SECOND: [u32; 3] = [50, 200, 800];
 
-/// One script.
 struct Case {
     name: String,
     script: String,
 }
 
-/// What a shell made of a script.
 #[derive(Debug, PartialEq, Eq)]
-struct Result {
+struct ScriptOutput {
     stdout: String,
     stderr: String,
     code: Option<i32>,
 }
 
-impl std::fmt::Display for Result {
+impl std::fmt::Display for ScriptOutput {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{}[stderr]\n{}[exit {}]", self.stdout, self.stderr, self.code.unwrap_or(-1))
     }
@@ -75,7 +73,7 @@ fn cases(subject: &Path) -> Vec<Case> {
 
 /// Runs all scripts in one family of shells and lists where podlab's differs.
 fn differences(dialect: &str) -> String {
-    let Some(real) = Real::find(dialect) else { return String::new() };
+    let Some(real) = RealShell::find(dialect) else { return String::new() };
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/shell/scripts");
     let mut files: Vec<_> = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     files.sort();
@@ -83,19 +81,20 @@ fn differences(dialect: &str) -> String {
     let cases: Vec<Case> = all.filter(|case| !case.name.ends_with(&format!("(not {dialect})"))).collect();
     assert!(cases.len() >= 200, "{} scripts", cases.len());
     let scripts: Vec<&str> = cases.iter().map(|case| case.script.as_str()).collect();
-    let truths = real.run(&scripts, SCALE[0]);
+    let real_outputs = real.run(&scripts, MILLIS_PER_SECOND[0]);
     let mut sandbox = Sandbox::new(dialect);
     let mut found = String::new();
-    for (case, mut truth) in cases.iter().zip(truths) {
+    for (case, mut expected) in cases.iter().zip(real_outputs) {
         let ours = sandbox.run(&case.script);
-        // A busy machine may have upset the order of things: the real shell is asked again, with more time.
-        for scale in &SCALE[1..] {
-            if ours != truth && case.script.contains("sleep") {
-                truth = real.run(&[&case.script], *scale).remove(0);
+        // On a busy host the timing may be off, so retry the real shell with longer sleeps.
+        for scale in &MILLIS_PER_SECOND[1..] {
+            if ours != expected && case.script.contains("sleep") {
+                expected = real.run(&[&case.script], *scale).remove(0);
             }
         }
-        if ours != truth {
-            found += &format!("=== {dialect} · {}\n{}--- real\n{truth}\n--- podlab\n{ours}\n", case.name, case.script);
+        if ours != expected {
+            found +=
+                &format!("=== {dialect} · {}\n{}--- real\n{expected}\n--- podlab\n{ours}\n", case.name, case.script);
         }
     }
     found

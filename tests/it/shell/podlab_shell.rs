@@ -1,14 +1,16 @@
-//! podlab's shell, in a container of its own for each script.
+//! Runs scripts in podlab's shell, each in a new container.
 
 use std::sync::Arc;
 
 use podlab::engine::{CauseId, SimDuration, SimTime};
-use podlab::machine::{Catalogue, ContainerConfig, ExecConfig, Happening, Machine, MachineConfig, SandboxConfig};
+use podlab::machine::{
+    Catalogue, ContainerConfig, ExecConfig, Machine, MachineConfig, MachineEventKind, SandboxConfig,
+};
 
-use super::{Result, without_pids};
+use super::{ScriptOutput, without_pids};
 
-/// A script may take so long, in simulated seconds.
-const PATIENCE: u64 = 60;
+/// In simulated time.
+const TIMEOUT_SECS: u64 = 60;
 
 /// A machine that runs scripts.
 pub(super) struct Sandbox {
@@ -31,7 +33,7 @@ impl Sandbox {
     }
 
     /// Runs a script, not as PID 1, so that signals work as they do for the real one.
-    pub(super) fn run(&mut self, script: &str) -> Result {
+    pub(super) fn run(&mut self, script: &str) -> ScriptOutput {
         let none = CauseId::NONE;
         let sandbox = self.machine.run_sandbox(self.now, SandboxConfig::default(), none).unwrap();
         let config = ContainerConfig {
@@ -45,21 +47,25 @@ impl Sandbox {
         self.machine.start_container(self.now, container, none).unwrap();
         let argv = vec![self.shell.into(), "-c".into(), script.into()];
         let exec = self.machine.exec(self.now, container, ExecConfig { argv, ..ExecConfig::default() }, none);
-        let end = self.now + SimDuration::from_secs(PATIENCE);
+        let end = self.now + SimDuration::from_secs(TIMEOUT_SECS);
         let mut result = None;
         while result.is_none()
             && let Some(at) = self.machine.next_at().filter(|at| *at <= end)
         {
             self.now = self.now.max(at);
             result = self.machine.advance(self.now).into_iter().find_map(|event| match event.what {
-                Happening::ExecFinished { exec: done, stdout, stderr, exit_code, .. } if done == exec => {
+                MachineEventKind::ExecFinished { exec: done, stdout, stderr, exit_code, .. } if done == exec => {
                     let text = |bytes: Vec<u8>| String::from_utf8_lossy(&bytes).into_owned();
-                    Some(Result { stdout: text(stdout), stderr: without_pids(&text(stderr)), code: Some(exit_code) })
+                    Some(ScriptOutput {
+                        stdout: text(stdout),
+                        stderr: without_pids(&text(stderr)),
+                        code: Some(exit_code),
+                    })
                 }
                 _ => None,
             });
         }
         self.machine.remove_sandbox(self.now, sandbox, none);
-        result.unwrap_or_else(|| Result { stdout: "never ended\n".into(), stderr: String::new(), code: None })
+        result.unwrap_or_else(|| ScriptOutput { stdout: "never ended\n".into(), stderr: String::new(), code: None })
     }
 }

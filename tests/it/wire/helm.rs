@@ -1,10 +1,10 @@
-//! helm installs a chart, changes it, goes back and takes it away. `HELM` names another helm than the one on the path; where there is
-//! none this test says so and passes.
+//! Tests helm install, upgrade, rollback and uninstall. `HELM` overrides the helm on the `PATH`; without a helm the test prints
+//! a notice and passes.
 
 use std::path::PathBuf;
 use std::process::Command;
 
-use super::{Ran, Served};
+use super::{CommandOutput, ServedCluster};
 
 const CHART: &str = "apiVersion: v2\nname: shop\nversion: 0.1.0\n";
 const VALUES: &str = "replicas: 2\ngreeting: hello\n";
@@ -62,43 +62,43 @@ fn helm() -> Option<PathBuf> {
     found
 }
 
-fn run(served: &Served, helm: &PathBuf, line: &str) -> Ran {
+fn run(served: &ServedCluster, helm: &PathBuf, line: &str) -> CommandOutput {
     let output = Command::new(helm)
         .args(line.split_whitespace())
-        .envs(served.surroundings())
+        .envs(served.env_vars())
         .current_dir(served.folder.path())
         .output()
         .unwrap();
     let out = [output.stdout, output.stderr].concat();
-    Ran { out: String::from_utf8_lossy(&out).into_owned(), code: output.status.code().unwrap_or(-1) }
+    CommandOutput { out: String::from_utf8_lossy(&out).into_owned(), code: output.status.code().unwrap_or(-1) }
 }
 
 #[test]
 fn helm_installs_upgrades_rolls_back_and_uninstalls() {
     let (Some(helm), Some(kubectl)) = (helm(), super::kubectl()) else { return };
-    let served = Served::start(kubectl);
+    let served = ServedCluster::start(kubectl);
     let templates = served.folder.path().join("shop/templates");
     std::fs::create_dir_all(&templates).unwrap();
     let files = [("../Chart.yaml", CHART), ("../values.yaml", VALUES), ("all.yaml", TEMPLATE), ("hook.yaml", HOOK)];
     for (name, text) in files {
         std::fs::write(templates.join(name), text).unwrap();
     }
-    let says = |line: &str, wanted: &str| {
+    let succeeds = |line: &str, wanted: &str| {
         let ran = run(&served, &helm, line);
         assert!(ran.out.contains(wanted) && ran.code == 0, "helm {line}\nwanted: {wanted}\n{}", ran.out);
     };
-    let is = |line: &str, wanted: &str| assert_eq!(served.run(line).out, wanted, "kubectl {line}");
-    says("install one ./shop --wait --timeout 90s", "STATUS: deployed");
-    says("list", "shop-0.1.0");
-    is("get job one-migrate -o jsonpath={.status.succeeded}", "1");
-    is("get deploy one -o jsonpath={.status.readyReplicas}", "2");
-    says("upgrade one ./shop --set replicas=3,greeting=bye --wait --timeout 90s", "has been upgraded");
-    is("get deploy one -o jsonpath={.status.readyReplicas}", "3");
-    is("get configmap one-conf -o jsonpath={.data.greeting}", "bye");
-    says("rollback one 1 --wait --timeout 90s", "Rollback was a success");
-    is("get deploy one -o jsonpath={.spec.replicas}", "2");
-    is("get configmap one-conf -o jsonpath={.data.greeting}", "hello");
-    says("history one", "Rollback to 1");
-    says("uninstall one --wait --timeout 90s", "uninstalled");
-    is("get deploy,svc one --ignore-not-found", "");
+    let kubectl_prints = |line: &str, wanted: &str| assert_eq!(served.run(line).out, wanted, "kubectl {line}");
+    succeeds("install one ./shop --wait --timeout 90s", "STATUS: deployed");
+    succeeds("list", "shop-0.1.0");
+    kubectl_prints("get job one-migrate -o jsonpath={.status.succeeded}", "1");
+    kubectl_prints("get deploy one -o jsonpath={.status.readyReplicas}", "2");
+    succeeds("upgrade one ./shop --set replicas=3,greeting=bye --wait --timeout 90s", "has been upgraded");
+    kubectl_prints("get deploy one -o jsonpath={.status.readyReplicas}", "3");
+    kubectl_prints("get configmap one-conf -o jsonpath={.data.greeting}", "bye");
+    succeeds("rollback one 1 --wait --timeout 90s", "Rollback was a success");
+    kubectl_prints("get deploy one -o jsonpath={.spec.replicas}", "2");
+    kubectl_prints("get configmap one-conf -o jsonpath={.data.greeting}", "hello");
+    succeeds("history one", "Rollback to 1");
+    succeeds("uninstall one --wait --timeout 90s", "uninstalled");
+    kubectl_prints("get deploy,svc one --ignore-not-found", "");
 }

@@ -1,4 +1,4 @@
-//! Many watches and many requests at a time: nothing is lost, nothing grows without end, and everybody is answered soon.
+//! Load test with many concurrent watches and requests: no lost events, bounded memory growth, low latency.
 //!
 //! The measurement proper takes a minute and an optimised build:
 //! `cargo test --release --test it -- --ignored --nocapture wire::load`.
@@ -18,23 +18,21 @@ use kube::{Api, Client, Config, ResourceExt};
 use serde_json::json;
 use tokio::sync::watch;
 
-/// Objects are in so many namespaces; each watch sees one of them.
+/// Each watch covers one of these namespaces.
 const NAMESPACES: usize = 20;
 
-/// How much is asked.
 #[derive(Clone, Copy)]
-struct Plan {
+struct LoadPlan {
     watches: usize,
-    /// Requests in a second.
+    /// Requests per second.
     rate: usize,
     seconds: usize,
 }
 
-/// What came of it.
 #[derive(Default)]
 struct Report {
-    /// By verb, how long each took, sorted.
-    times: BTreeMap<&'static str, Vec<Duration>>,
+    /// Sorted, by verb.
+    latencies: BTreeMap<&'static str, Vec<Duration>>,
     failures: Vec<String>,
     /// Events that watches should have seen, and those that they did.
     expected: usize,
@@ -45,7 +43,7 @@ struct Report {
     took: Duration,
 }
 
-/// A server in a process of its own, so that its memory can be told.
+/// Runs in a separate process so that its memory can be measured.
 struct Server {
     child: Child,
     folder: tempfile::TempDir,
@@ -67,7 +65,7 @@ impl Server {
         Self { child, folder }
     }
 
-    /// Resident memory in KiB; nothing where the system does not tell.
+    /// Resident memory in KiB; `None` without `/proc`.
     fn memory(&self) -> Option<u64> {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.child.id())).ok()?;
         let line = status.lines().find(|line| line.starts_with("VmRSS:"))?;
@@ -88,7 +86,7 @@ impl Drop for Server {
     }
 }
 
-fn name_of(namespace: usize) -> String {
+fn namespace_name(namespace: usize) -> String {
     format!("load-{namespace}")
 }
 
@@ -97,30 +95,29 @@ fn config(name: &str) -> ConfigMap {
         .unwrap()
 }
 
-/// Carries a plan out.
-fn drive(plan: Plan) -> Report {
+fn run_plan(plan: LoadPlan) -> Report {
     let server = Server::start();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
-    runtime.block_on(async { carry_out(plan, &server).await })
+    runtime.block_on(async { run_against(plan, &server).await })
 }
 
-async fn carry_out(plan: Plan, server: &Server) -> Report {
+async fn run_against(plan: LoadPlan, server: &Server) -> Report {
     let client = server.client().await;
     let namespaces: Api<Namespace> = Api::all(client.clone());
     for number in 0..NAMESPACES {
-        let namespace = podlab::model::from_value(json!({"metadata": {"name": name_of(number)}})).unwrap();
+        let namespace = podlab::model::from_value(json!({"metadata": {"name": namespace_name(number)}})).unwrap();
         namespaces.create(&PostParams::default(), &namespace).await.unwrap();
-        let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &name_of(number));
+        let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &namespace_name(number));
         configs.create(&PostParams::default(), &config("shared")).await.unwrap();
     }
-    // Watches; each counts what happens in its namespace until it is told to end.
+    // Each watch counts the events in its namespace until it is stopped.
     let seen = Arc::new(AtomicUsize::new(0));
     let (stop, stopped) = watch::channel(());
     let (opened, ready) = (Arc::new(AtomicUsize::new(0)), plan.watches);
     let watches: Vec<_> = (0..plan.watches)
         .map(|number| {
             let (configs, seen, opened, mut stopped): (Api<ConfigMap>, _, _, _) = (
-                Api::namespaced(client.clone(), &name_of(number % NAMESPACES)),
+                Api::namespaced(client.clone(), &namespace_name(number % NAMESPACES)),
                 Arc::clone(&seen),
                 Arc::clone(&opened),
                 stopped.clone(),
@@ -156,15 +153,15 @@ async fn carry_out(plan: Plan, server: &Server) -> Report {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     let mut report = Report::default();
-    ask(plan, server, &client, &mut report).await;
-    // What is under way arrives yet.
+    send_requests(plan, server, &client, &mut report).await;
+    // Wait for the events still in flight.
     let per_namespace = |namespace: usize| (0..plan.watches).filter(|watch| watch % NAMESPACES == namespace).count();
     report.expected = (0..plan.rate * plan.seconds)
         .filter(|number| is_write(*number))
-        .map(|number| per_namespace(number % NAMESPACES) * changes_of(number))
+        .map(|number| per_namespace(number % NAMESPACES) * event_count(number))
         .sum();
-    let begun = Instant::now();
-    while seen.load(Ordering::SeqCst) < report.expected && begun.elapsed() < Duration::from_secs(20) {
+    let started = Instant::now();
+    while seen.load(Ordering::SeqCst) < report.expected && started.elapsed() < Duration::from_secs(20) {
         tokio::time::sleep(Duration::from_millis(50)).await;
     }
     tokio::time::sleep(Duration::from_millis(500)).await;
@@ -176,47 +173,47 @@ async fn carry_out(plan: Plan, server: &Server) -> Report {
     report
 }
 
-/// Every third request changes something; of these every fifth makes an object and takes it away.
+/// Every third request is a write; every fifth write creates and deletes an object.
 fn is_write(number: usize) -> bool {
     number.is_multiple_of(3)
 }
 
-fn changes_of(number: usize) -> usize {
+fn event_count(number: usize) -> usize {
     if number.is_multiple_of(15) { 2 } else { 1 }
 }
 
-/// Sends requests at their times, whether or not earlier ones were answered.
-async fn ask(plan: Plan, server: &Server, client: &Client, report: &mut Report) {
-    let begun = Instant::now();
+/// Sends requests on schedule, without waiting for earlier responses.
+async fn send_requests(plan: LoadPlan, server: &Server, client: &Client, report: &mut Report) {
+    let started = Instant::now();
     let total = plan.rate * plan.seconds;
-    let mut under_way = Vec::with_capacity(total);
+    let mut in_flight = Vec::with_capacity(total);
     for number in 0..total {
         let at = Duration::from_micros(1_000_000 * number as u64 / plan.rate as u64);
-        tokio::time::sleep(at.saturating_sub(begun.elapsed())).await;
+        tokio::time::sleep(at.saturating_sub(started.elapsed())).await;
         if number % plan.rate == 0 {
             report.memory.extend(server.memory());
         }
-        let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &name_of(number % NAMESPACES));
-        under_way.push(tokio::spawn(one(configs, number)));
+        let configs: Api<ConfigMap> = Api::namespaced(client.clone(), &namespace_name(number % NAMESPACES));
+        in_flight.push(tokio::spawn(send_request(configs, number)));
     }
-    report.took = begun.elapsed();
-    for request in under_way {
+    report.took = started.elapsed();
+    for request in in_flight {
         match request.await.unwrap() {
-            Ok((verb, took)) => report.times.entry(verb).or_default().push(took),
+            Ok((verb, took)) => report.latencies.entry(verb).or_default().push(took),
             Err(error) => report.failures.push(error.to_string()),
         }
     }
     report.memory.extend(server.memory());
-    report.times.values_mut().for_each(|times| times.sort_unstable());
+    report.latencies.values_mut().for_each(|latencies| latencies.sort_unstable());
 }
 
-async fn one(configs: Api<ConfigMap>, number: usize) -> kube::Result<(&'static str, Duration)> {
-    let begun = Instant::now();
+async fn send_request(configs: Api<ConfigMap>, number: usize) -> kube::Result<(&'static str, Duration)> {
+    let started = Instant::now();
     let verb = match number {
         _ if number.is_multiple_of(15) => {
             let name = format!("one-{number}");
             configs.create(&PostParams::default(), &config(&name)).await?;
-            let took = begun.elapsed();
+            let took = started.elapsed();
             configs.delete(&name, &DeleteParams::default()).await?;
             return Ok(("create", took));
         }
@@ -234,22 +231,24 @@ async fn one(configs: Api<ConfigMap>, number: usize) -> kube::Result<(&'static s
             "list"
         }
     };
-    Ok((verb, begun.elapsed()))
+    Ok((verb, started.elapsed()))
 }
 
 impl Report {
     fn text(&self) -> String {
-        let at = |times: &[Duration], percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64() * 1e3;
+        let at = |latencies: &[Duration], percent: usize| {
+            latencies[(latencies.len() - 1) * percent / 100].as_secs_f64() * 1e3
+        };
         let mut text =
             format!("sent in {:.1} s; {} of {} events seen\n", self.took.as_secs_f64(), self.seen, self.expected);
-        for (verb, times) in &self.times {
+        for (verb, latencies) in &self.latencies {
             text += &format!(
                 "{verb:>7}: {:>6} times; p50 {:.1} ms, p90 {:.1} ms, p99 {:.1} ms, longest {:.1} ms\n",
-                times.len(),
-                at(times, 50),
-                at(times, 90),
-                at(times, 99),
-                at(times, 100)
+                latencies.len(),
+                at(latencies, 50),
+                at(latencies, 90),
+                at(latencies, 99),
+                at(latencies, 100)
             );
         }
         let memory: Vec<_> = self.memory.iter().map(|kib| (kib / 1024).to_string()).collect();
@@ -264,19 +263,19 @@ impl Report {
 
 #[test]
 fn nothing_is_lost_in_a_few_seconds() {
-    drive(Plan { watches: 40, rate: 40, seconds: 3 }).assert_nothing_lost();
+    run_plan(LoadPlan { watches: 40, rate: 40, seconds: 3 }).assert_nothing_lost();
 }
 
 #[test]
 #[ignore = "takes more than a minute, and an optimised build"]
 fn two_hundred_watches_and_five_hundred_requests_a_second_for_a_minute() {
-    let report = drive(Plan { watches: 200, rate: 500, seconds: 60 });
+    let report = run_plan(LoadPlan { watches: 200, rate: 500, seconds: 60 });
     eprintln!("{}", report.text());
     report.assert_nothing_lost();
     // History, journal and causes are kept on purpose, so that a run can be rewound: a request costs some KiB (a third of these
     // write), and no more later than at the start.
     let grown = report.memory.last().unwrap_or(&0).saturating_sub(*report.memory.first().unwrap_or(&0));
     assert!(grown / 30 < 6 * 1024, "{} KiB for each thousand requests", grown / 30);
-    let slowest = report.times.values().map(|times| times[(times.len() - 1) * 99 / 100]).max().unwrap();
+    let slowest = report.latencies.values().map(|latencies| latencies[(latencies.len() - 1) * 99 / 100]).max().unwrap();
     assert!(slowest < Duration::from_millis(500), "{}", report.text());
 }

@@ -1,6 +1,6 @@
-//! A cluster behind a socket, and the real kubectl in front of it. `KUBECTL` names another kubectl than the one on the path.
+//! Tests of the HTTPS API server with real clients. `KUBECTL` overrides the kubectl on the `PATH`.
 //!
-//! Where there is no kubectl these tests say so and pass, except where `PODLAB_NEEDS_KUBECTL` is set, as the gate does: there it is a failure.
+//! Without a kubectl these tests print a notice and pass, unless `PODLAB_NEEDS_KUBECTL` is set.
 
 #![expect(
     clippy::disallowed_methods,
@@ -8,12 +8,12 @@
     reason = "a server is tried from outside: with threads, real time and the surroundings of the machine"
 )]
 
+mod bad_requests;
 mod commands;
 mod helm;
-mod hostile;
-mod library;
+mod kube_rs;
+mod kubectl_parity;
 mod load;
-mod same;
 mod socket;
 mod streams;
 mod terminal;
@@ -30,28 +30,26 @@ use std::time::{Duration, Instant};
 
 use podlab::cluster::{ClusterSpec, NodePool};
 use podlab::session::Session;
-use podlab::wire::gate::{self, Door};
 use podlab::wire::identity::Identity;
 use podlab::wire::server::Server;
 use podlab::wire::serving::{self, Speed};
+use podlab::wire::session_channel::{self, SessionSender};
 use podlab::wire::{bare, kubeconfig};
 
-/// What a command printed and how it ended.
 #[derive(Debug)]
-pub(super) struct Ran {
+pub(super) struct CommandOutput {
     pub(super) out: String,
     pub(super) code: i32,
 }
 
-/// A cluster that is being served.
-pub(super) struct Served {
+pub(super) struct ServedCluster {
     pub(super) server: Option<Server>,
-    pub(super) door: Door,
+    pub(super) session_sender: SessionSender,
     pub(super) folder: tempfile::TempDir,
     kubectl: PathBuf,
     pub(super) identity: Identity,
     stop: Arc<AtomicBool>,
-    runs: Option<JoinHandle<()>>,
+    thread: Option<JoinHandle<()>>,
 }
 
 /// The real kubectl; `None` where there is none.
@@ -72,8 +70,8 @@ pub(super) fn kubectl() -> Option<PathBuf> {
     found
 }
 
-impl Served {
-    /// A cluster of three nodes, born now.
+impl ServedCluster {
+    /// Serves a new three-node cluster whose clock matches the real time.
     pub(super) fn start(kubectl: PathBuf) -> Self {
         let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_secs();
         let born = podlab::model::time::Timestamp::from_second(i64::try_from(now).unwrap() - 25).unwrap();
@@ -84,41 +82,41 @@ impl Served {
             ..ClusterSpec::default()
         };
         let mut session = Session::open(Arc::new(bare::scenario(&spec).unwrap()), 1).unwrap();
-        let (door, mut gate) = gate::open();
+        let (session_sender, mut session_receiver) = session_channel::open();
         let identity = Identity::new([127, 0, 0, 1].into()).unwrap();
-        let server = Server::start(SocketAddr::from(([127, 0, 0, 1], 0)), &identity, door.clone()).unwrap();
+        let server = Server::start(SocketAddr::from(([127, 0, 0, 1], 0)), &identity, session_sender.clone()).unwrap();
         let folder = tempfile::tempdir().unwrap();
         let url = format!("https://{}", server.address());
         kubeconfig::write(&folder.path().join("config"), &kubeconfig::text(&identity, &url)).unwrap();
         let stop = Arc::new(AtomicBool::new(false));
         let stopped = Arc::clone(&stop);
-        let runs = std::thread::Builder::new().name("podlab-serving".to_owned());
-        let runs = runs.spawn(move || serving::serve(&mut session, &mut gate, Speed::Times(1.0), &stopped)).unwrap();
-        Self { server: Some(server), door, folder, kubectl, identity, stop, runs: Some(runs) }
+        let thread = std::thread::Builder::new().name("podlab-serving".to_owned());
+        let thread = thread
+            .spawn(move || serving::serve(&mut session, &mut session_receiver, Speed::Times(1.0), &stopped))
+            .unwrap();
+        Self { server: Some(server), session_sender, folder, kubectl, identity, stop, thread: Some(thread) }
     }
 
-    /// Where it listens.
     pub(super) fn address(&self) -> SocketAddr {
         self.server.as_ref().unwrap().address()
     }
 
-    /// Runs the real kubectl; both streams in one text.
-    pub(super) fn run(&self, line: &str) -> Ran {
-        self.run_with(line, "")
+    /// Runs the real kubectl, with stderr merged into stdout.
+    pub(super) fn run(&self, line: &str) -> CommandOutput {
+        self.run_with_stdin(line, "")
     }
 
-    /// The same with something to read.
-    pub(super) fn run_with(&self, line: &str, stdin: &str) -> Ran {
+    pub(super) fn run_with_stdin(&self, line: &str, stdin: &str) -> CommandOutput {
         self.spawn(&format!("\"$KUBECTL\" {line} 2>&1"), stdin)
     }
 
-    /// The same after something that the shell does first.
-    pub(super) fn run_after(&self, first: &str, line: &str) -> Ran {
+    /// Like `run`, after the shell commands in `first`.
+    pub(super) fn run_after(&self, first: &str, line: &str) -> CommandOutput {
         self.spawn(&format!("{first} \"$KUBECTL\" {line} 2>&1"), "")
     }
 
-    /// What kubectl needs to find the cluster, and nothing of the person who runs the tests.
-    pub(super) fn surroundings(&self) -> [(&'static str, PathBuf); 5] {
+    /// Points kubectl at the cluster and isolates it from the user's configuration.
+    pub(super) fn env_vars(&self) -> [(&'static str, PathBuf); 5] {
         [
             ("KUBECTL", self.kubectl.clone()),
             ("KUBECONFIG", self.folder.path().join("config")),
@@ -128,10 +126,10 @@ impl Served {
         ]
     }
 
-    fn spawn(&self, command: &str, stdin: &str) -> Ran {
+    fn spawn(&self, command: &str, stdin: &str) -> CommandOutput {
         let mut child = Command::new("sh")
             .args(["-c", command])
-            .envs(self.surroundings())
+            .envs(self.env_vars())
             .current_dir(self.folder.path())
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
@@ -142,54 +140,57 @@ impl Served {
         drop(input.write_all(stdin.as_bytes()));
         drop(input);
         let output = child.wait_with_output().unwrap();
-        Ran { out: String::from_utf8_lossy(&output.stdout).into_owned(), code: output.status.code().unwrap_or(-1) }
+        CommandOutput {
+            out: String::from_utf8_lossy(&output.stdout).into_owned(),
+            code: output.status.code().unwrap_or(-1),
+        }
     }
 
-    /// Runs a command until what it prints holds `wanted`.
-    pub(super) fn until(&self, line: &str, wanted: &str) -> String {
-        let begun = Instant::now();
+    /// Repeats a command until its output contains `wanted`.
+    pub(super) fn run_until(&self, line: &str, wanted: &str) -> String {
+        let started = Instant::now();
         loop {
             let ran = self.run(line);
             if ran.out.contains(wanted) {
                 return ran.out;
             }
-            assert!(begun.elapsed() < Duration::from_secs(60), "{line} never said {wanted:?}; last:\n{}", ran.out);
+            assert!(started.elapsed() < Duration::from_secs(60), "{line} never said {wanted:?}; last:\n{}", ran.out);
             std::thread::sleep(Duration::from_millis(200));
         }
     }
 
-    /// Does something with the session, and waits for what comes of it.
-    pub(super) fn with<T: Send + 'static>(&self, act: impl FnOnce(&mut Session) -> T + Send + 'static) -> T {
+    /// Runs `act` on the serving thread and returns its result.
+    pub(super) fn with_session<T: Send + 'static>(&self, act: impl FnOnce(&mut Session) -> T + Send + 'static) -> T {
         let (sender, done) = mpsc::channel();
-        self.door.act(move |session| drop(sender.send(act(session))));
+        self.session_sender.act(move |session| drop(sender.send(act(session))));
         done.recv_timeout(Duration::from_secs(30)).unwrap()
     }
 
     /// Runs podlab's own kubectl in the same cluster.
-    pub(super) fn own(&self, line: &str) -> Ran {
+    pub(super) fn run_builtin(&self, line: &str) -> CommandOutput {
         let line = line.to_owned();
-        let number = self.with(move |session| session.kubectl(&line));
-        let begun = Instant::now();
+        let number = self.with_session(move |session| session.kubectl(&line));
+        let started = Instant::now();
         loop {
-            let ended = self.with(move |session| {
+            let ended = self.with_session(move |session| {
                 let running = session.cluster().invocation(number)?;
-                Some(Ran { out: running.output().to_owned(), code: running.exit_code()? })
+                Some(CommandOutput { out: running.output().to_owned(), code: running.exit_code()? })
             });
             if let Some(ran) = ended {
                 return ran;
             }
-            assert!(begun.elapsed() < Duration::from_secs(60), "{number} does not end");
+            assert!(started.elapsed() < Duration::from_secs(60), "{number} does not end");
             std::thread::sleep(Duration::from_millis(20));
         }
     }
 }
 
-impl Drop for Served {
+impl Drop for ServedCluster {
     fn drop(&mut self) {
         self.stop.store(true, Ordering::Relaxed);
         drop(self.server.take());
-        if let Some(runs) = self.runs.take() {
-            drop(runs.join());
+        if let Some(thread) = self.thread.take() {
+            drop(thread.join());
         }
     }
 }

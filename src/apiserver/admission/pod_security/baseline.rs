@@ -1,4 +1,4 @@
-//! What the level baseline does not allow. The checks are told in the order of their names.
+//! The checks of the `baseline` Pod Security Standard, reported in order of their names.
 //!
 //! Source: `pod-security-admission/policy/check_*.go`.
 
@@ -7,12 +7,14 @@ use std::collections::BTreeSet;
 use podlab_model::core::{HTTPGetAction, LifecycleHandler, PodSpec, SELinuxOptions, TCPSocketAction};
 use podlab_model::metav1::ObjectMeta;
 
-use super::Fault;
-use super::containers::{View, all, named, plural, quoted, quoted_set, setters};
+use super::Violation;
+use super::containers::{
+    ContainerView, all_containers, format_containers, format_offenders, plural, quoted, quoted_set,
+};
 use super::policy::{Level, LevelVersion, Version};
 
 /// Source: `capabilities_allowed_1_0`.
-const CAPABILITIES: [&str; 13] = [
+const ALLOWED_CAPABILITIES: [&str; 13] = [
     "AUDIT_WRITE",
     "CHOWN",
     "DAC_OVERRIDE",
@@ -28,7 +30,7 @@ const CAPABILITIES: [&str; 13] = [
     "SYS_CHROOT",
 ];
 /// Sysctls, with the minor version since which they are allowed. Source: `check_sysctls.go`.
-const SYSCTLS: [(&str, u32); 12] = [
+const ALLOWED_SYSCTLS: [(&str, u32); 12] = [
     ("kernel.shm_rmid_forced", 0),
     ("net.ipv4.ip_local_port_range", 0),
     ("net.ipv4.tcp_syncookies", 0),
@@ -42,25 +44,26 @@ const SYSCTLS: [(&str, u32); 12] = [
     ("net.ipv4.tcp_rmem", 32),
     ("net.ipv4.tcp_wmem", 32),
 ];
-/// The annotations that AppArmor profiles had before they were fields.
-const APPARMOR: &str = "container.apparmor.security.beta.kubernetes.io/";
+/// The predecessor of the `appArmorProfile` field.
+const APPARMOR_ANNOTATION_PREFIX: &str = "container.apparmor.security.beta.kubernetes.io/";
 
-/// What the Pod does that is not allowed. Restricted has stricter forms of some checks, which take their place.
-pub(super) fn faults(of: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Fault> {
-    let (version, restricted) = (of.version, of.level == Level::Restricted);
-    let containers = all(spec);
-    let unless = |replaced: bool, fault: Option<Fault>| fault.filter(|_| !(restricted && replaced));
+/// At the `restricted` level, checks that have a stricter version there are skipped.
+pub(super) fn evaluate(level: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec<Violation> {
+    let (version, restricted) = (level.version, level.level == Level::Restricted);
+    let containers = all_containers(spec);
+    let unless_overridden =
+        |replaced: bool, violation: Option<Violation>| violation.filter(|_| !(restricted && replaced));
     [
         app_armor(meta, spec, &containers),
-        unless(version.is_from(22), capabilities(&containers)),
+        unless_overridden(version.is_at_least(22), capabilities(&containers)),
         host_namespaces(spec),
-        unless(true, host_path_volumes(spec)),
+        unless_overridden(true, host_path_volumes(spec)),
         host_ports(&containers),
-        version.is_from(34).then(|| hosts(&containers)).flatten(),
+        version.is_at_least(34).then(|| probe_and_lifecycle_hosts(&containers)).flatten(),
         privileged(&containers),
-        unless(version.is_from(35), proc_mount(spec, &containers, version.is_from(35))),
+        unless_overridden(version.is_at_least(35), proc_mount(spec, &containers, version.is_at_least(35))),
         se_linux(spec, &containers, version),
-        unless(version.is_from(19), seccomp(spec, &containers, version)),
+        unless_overridden(version.is_at_least(19), seccomp(spec, &containers, version)),
         sysctls(spec, version),
         host_process(spec, &containers),
     ]
@@ -69,12 +72,12 @@ pub(super) fn faults(of: LevelVersion, meta: &ObjectMeta, spec: &PodSpec) -> Vec
     .collect()
 }
 
-fn app_armor(meta: &ObjectMeta, spec: &PodSpec, containers: &[View<'_>]) -> Option<Fault> {
+fn app_armor(meta: &ObjectMeta, spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
     let is_bad = |kind: &&str| !matches!(*kind, "RuntimeDefault" | "Localhost");
     let mut values = BTreeSet::new();
-    let of_pod = spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
-    let of_pod = of_pod.map(|profile| profile.type_.as_str()).filter(is_bad);
-    values.extend(of_pod);
+    let pod_level = spec.security_context.as_ref().and_then(|context| context.app_armor_profile.as_ref());
+    let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
+    values.extend(pod_level);
     let mut bad = Vec::new();
     for one in containers {
         let profile = one.context.and_then(|context| context.app_armor_profile.as_ref());
@@ -83,51 +86,60 @@ fn app_armor(meta: &ObjectMeta, spec: &PodSpec, containers: &[View<'_>]) -> Opti
             bad.push(one.name);
         }
     }
-    let is_fine = |value: &str| value.is_empty() || value == "runtime/default" || value.starts_with("localhost/");
-    let annotations =
-        meta.annotations.iter().flatten().filter(|(key, value)| key.starts_with(APPARMOR) && !is_fine(value));
+    let is_allowed = |value: &str| value.is_empty() || value == "runtime/default" || value.starts_with("localhost/");
+    let annotations = meta
+        .annotations
+        .iter()
+        .flatten()
+        .filter(|(key, value)| key.starts_with(APPARMOR_ANNOTATION_PREFIX) && !is_allowed(value));
     let annotations: Vec<String> = annotations.map(|(key, value)| format!("{key}=\"{value}\"")).collect();
-    let mut who: Vec<String> = setters(of_pod.is_some(), &bad).into_iter().collect();
+    let mut offenders: Vec<String> = format_offenders(pod_level.is_some(), &bad).into_iter().collect();
     if !annotations.is_empty() {
-        who.push(plural("annotation", "annotations", annotations.len()).to_owned());
+        offenders.push(plural("annotation", "annotations", annotations.len()).to_owned());
     }
     let values: Vec<&str> = values.into_iter().chain(annotations.iter().map(String::as_str)).collect();
     let reason = plural("forbidden AppArmor profile", "forbidden AppArmor profiles", values.len());
-    let detail = || format!("{} must not set AppArmor profile type to {}", who.join(" and "), quoted(&values));
-    (!who.is_empty()).then(|| Fault::new(reason, detail()))
+    let detail = || format!("{} must not set AppArmor profile type to {}", offenders.join(" and "), quoted(&values));
+    (!offenders.is_empty()).then(|| Violation::new(reason, detail()))
 }
 
-fn capabilities(containers: &[View<'_>]) -> Option<Fault> {
+fn capabilities(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
     for one in containers {
         let added = one.context.and_then(|context| context.capabilities.as_ref()?.add.as_deref()).unwrap_or_default();
         let before = bad.len();
-        for capability in added.iter().filter(|one| !CAPABILITIES.contains(&one.as_str())) {
+        for capability in added.iter().filter(|one| !ALLOWED_CAPABILITIES.contains(&one.as_str())) {
             values.insert(capability.as_str());
             bad.truncate(before);
             bad.push(one.name);
         }
     }
-    let detail =
-        || format!("{} must not include {} in securityContext.capabilities.add", named(&bad), quoted_set(&values));
-    (!bad.is_empty()).then(|| Fault::new("non-default capabilities", detail()))
+    let detail = || {
+        format!(
+            "{} must not include {} in securityContext.capabilities.add",
+            format_containers(&bad),
+            quoted_set(&values)
+        )
+    };
+    (!bad.is_empty()).then(|| Violation::new("non-default capabilities", detail()))
 }
 
-fn host_namespaces(spec: &PodSpec) -> Option<Fault> {
-    let asked =
+fn host_namespaces(spec: &PodSpec) -> Option<Violation> {
+    let requested =
         [("hostNetwork=true", spec.host_network), ("hostPID=true", spec.host_pid), ("hostIPC=true", spec.host_ipc)];
-    let asked: Vec<_> = asked.into_iter().filter(|(_, asked)| *asked == Some(true)).map(|(name, _)| name).collect();
-    (!asked.is_empty()).then(|| Fault::new("host namespaces", asked.join(", ")))
+    let requested: Vec<_> =
+        requested.into_iter().filter(|(_, requested)| *requested == Some(true)).map(|(name, _)| name).collect();
+    (!requested.is_empty()).then(|| Violation::new("host namespaces", requested.join(", ")))
 }
 
-fn host_path_volumes(spec: &PodSpec) -> Option<Fault> {
+fn host_path_volumes(spec: &PodSpec) -> Option<Violation> {
     let volumes = spec.volumes.iter().flatten().filter(|volume| volume.host_path.is_some());
     let names: Vec<_> = volumes.map(|volume| volume.name.as_str()).collect();
     let detail = || format!("{} {}", plural("volume", "volumes", names.len()), quoted(&names));
-    (!names.is_empty()).then(|| Fault::new("hostPath volumes", detail()))
+    (!names.is_empty()).then(|| Violation::new("hostPath volumes", detail()))
 }
 
-fn host_ports(containers: &[View<'_>]) -> Option<Fault> {
+fn host_ports(containers: &[ContainerView<'_>]) -> Option<Violation> {
     let (mut bad, mut ports) = (Vec::new(), BTreeSet::new());
     for one in containers {
         let taken: Vec<_> = one.ports.iter().filter_map(|port| port.host_port.filter(|port| *port != 0)).collect();
@@ -138,24 +150,30 @@ fn host_ports(containers: &[View<'_>]) -> Option<Fault> {
     }
     let detail = || {
         let list = ports.iter().cloned().collect::<Vec<_>>().join(", ");
-        let (uses, word) = (plural("uses", "use", bad.len()), plural("hostPort", "hostPorts", ports.len()));
-        format!("{} {uses} {word} {list}", named(&bad))
+        let (uses, noun) = (plural("uses", "use", bad.len()), plural("hostPort", "hostPorts", ports.len()));
+        format!("{} {uses} {noun} {list}", format_containers(&bad))
     };
-    (!bad.is_empty()).then(|| Fault::new("hostPort", detail()))
+    (!bad.is_empty()).then(|| Violation::new("hostPort", detail()))
 }
 
-/// Probes and hooks that go to another host.
-fn hosts(containers: &[View<'_>]) -> Option<Fault> {
-    fn of<'a>(http: Option<&'a HTTPGetAction>, tcp: Option<&'a TCPSocketAction>) -> impl Iterator<Item = &'a str> {
+fn probe_and_lifecycle_hosts(containers: &[ContainerView<'_>]) -> Option<Violation> {
+    fn action_hosts<'a>(
+        http: Option<&'a HTTPGetAction>,
+        tcp: Option<&'a TCPSocketAction>,
+    ) -> impl Iterator<Item = &'a str> {
         let http = http.and_then(|one| one.host.as_deref());
         http.into_iter().chain(tcp.and_then(|one| one.host.as_deref())).filter(|host| !host.is_empty())
     }
     let (mut bad, mut values) = (BTreeSet::new(), BTreeSet::new());
     for one in containers {
-        let probes =
-            one.probes.iter().flatten().flat_map(|probe| of(probe.http_get.as_ref(), probe.tcp_socket.as_ref()));
+        let probes = one
+            .probes
+            .iter()
+            .flatten()
+            .flat_map(|probe| action_hosts(probe.http_get.as_ref(), probe.tcp_socket.as_ref()));
         let hooks = one.lifecycle.iter().flat_map(|hooks| [&hooks.post_start, &hooks.pre_stop]).flatten();
-        let hooks = hooks.flat_map(|hook: &LifecycleHandler| of(hook.http_get.as_ref(), hook.tcp_socket.as_ref()));
+        let hooks =
+            hooks.flat_map(|hook: &LifecycleHandler| action_hosts(hook.http_get.as_ref(), hook.tcp_socket.as_ref()));
         for host in probes.chain(hooks) {
             bad.insert(one.name);
             values.insert(host);
@@ -163,24 +181,24 @@ fn hosts(containers: &[View<'_>]) -> Option<Fault> {
     }
     let detail = || {
         let names: Vec<_> = bad.iter().copied().collect();
-        let (uses, word) = (
+        let (uses, noun) = (
             plural("uses", "use", bad.len()),
             plural("probe or lifecycle host", "probe or lifecycle hosts", values.len()),
         );
-        format!("{} {uses} {word} {}", named(&names), quoted_set(&values))
+        format!("{} {uses} {noun} {}", format_containers(&names), quoted_set(&values))
     };
-    (!bad.is_empty()).then(|| Fault::new("probe or lifecycle host", detail()))
+    (!bad.is_empty()).then(|| Violation::new("probe or lifecycle host", detail()))
 }
 
-fn privileged(containers: &[View<'_>]) -> Option<Fault> {
-    let is_bad = |one: &&View<'_>| one.context.is_some_and(|context| context.privileged == Some(true));
+fn privileged(containers: &[ContainerView<'_>]) -> Option<Violation> {
+    let is_bad = |one: &&ContainerView<'_>| one.context.is_some_and(|context| context.privileged == Some(true));
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
-    let detail = || format!("{} must not set securityContext.privileged=true", named(&bad));
-    (!bad.is_empty()).then(|| Fault::new("privileged", detail()))
+    let detail = || format!("{} must not set securityContext.privileged=true", format_containers(&bad));
+    (!bad.is_empty()).then(|| Violation::new("privileged", detail()))
 }
 
-/// `relaxed`: a Pod in a user namespace may.
-pub(super) fn proc_mount(spec: &PodSpec, containers: &[View<'_>], relaxed: bool) -> Option<Fault> {
+/// `relaxed` exempts Pods in a user namespace.
+pub(super) fn proc_mount(spec: &PodSpec, containers: &[ContainerView<'_>], relaxed: bool) -> Option<Violation> {
     if relaxed && spec.host_users == Some(false) {
         return None;
     }
@@ -192,16 +210,17 @@ pub(super) fn proc_mount(spec: &PodSpec, containers: &[View<'_>], relaxed: bool)
             values.insert(mount);
         }
     }
-    let detail = || format!("{} must not set securityContext.procMount to {}", named(&bad), quoted_set(&values));
-    (!bad.is_empty()).then(|| Fault::new("procMount", detail()))
+    let detail =
+        || format!("{} must not set securityContext.procMount to {}", format_containers(&bad), quoted_set(&values));
+    (!bad.is_empty()).then(|| Violation::new("procMount", detail()))
 }
 
-fn se_linux(spec: &PodSpec, containers: &[View<'_>], version: Version) -> Option<Fault> {
+fn se_linux(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) -> Option<Violation> {
     let (mut types, mut user, mut role) = (BTreeSet::new(), false, false);
     let mut is_bad = |options: &SELinuxOptions| {
         let kind = options.type_.clone().unwrap_or_default();
         let is_known = matches!(kind.as_str(), "" | "container_t" | "container_init_t" | "container_kvm_t")
-            || (version.is_from(31) && kind == "container_engine_t");
+            || (version.is_at_least(31) && kind == "container_engine_t");
         let sets = |value: &Option<String>| value.as_ref().is_some_and(|value| !value.is_empty());
         if !is_known {
             types.insert(kind);
@@ -210,33 +229,34 @@ fn se_linux(spec: &PodSpec, containers: &[View<'_>], version: Version) -> Option
         role |= sets(&options.role);
         !is_known || sets(&options.user) || sets(&options.role)
     };
-    let of_pod = spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
-    let pod_is_bad = of_pod.is_some_and(&mut is_bad);
-    let options =
-        |one: &&View<'_>| one.context.and_then(|context| context.se_linux_options.as_ref()).is_some_and(&mut is_bad);
+    let pod_level = spec.security_context.as_ref().and_then(|context| context.se_linux_options.as_ref());
+    let pod_is_bad = pod_level.is_some_and(&mut is_bad);
+    let options = |one: &&ContainerView<'_>| {
+        one.context.and_then(|context| context.se_linux_options.as_ref()).is_some_and(&mut is_bad)
+    };
     let bad: Vec<_> = containers.iter().filter(options).map(|one| one.name).collect();
-    let who = setters(pod_is_bad, &bad)?;
-    let mut what = Vec::new();
+    let offenders = format_offenders(pod_is_bad, &bad)?;
+    let mut details = Vec::new();
     if !types.is_empty() {
         let types: BTreeSet<&str> = types.iter().map(String::as_str).collect();
-        what.push(format!("{} {}", plural("type", "types", types.len()), quoted_set(&types)));
+        details.push(format!("{} {}", plural("type", "types", types.len()), quoted_set(&types)));
     }
-    what.extend(user.then(|| "user may not be set".to_owned()));
-    what.extend(role.then(|| "role may not be set".to_owned()));
-    let detail = format!("{who} set forbidden securityContext.seLinuxOptions: {}", what.join("; "));
-    Some(Fault::new("seLinuxOptions", detail))
+    details.extend(user.then(|| "user may not be set".to_owned()));
+    details.extend(role.then(|| "role may not be set".to_owned()));
+    let detail = format!("{offenders} set forbidden securityContext.seLinuxOptions: {}", details.join("; "));
+    Some(Violation::new("seLinuxOptions", detail))
 }
 
 /// Before v1.19 profiles were annotations, which no API server takes any more.
-fn seccomp(spec: &PodSpec, containers: &[View<'_>], version: Version) -> Option<Fault> {
-    if !version.is_from(19) {
+fn seccomp(spec: &PodSpec, containers: &[ContainerView<'_>], version: Version) -> Option<Violation> {
+    if !version.is_at_least(19) {
         return None;
     }
     let is_bad = |kind: &&str| !matches!(*kind, "Localhost" | "RuntimeDefault");
-    let of_pod = spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
-    let of_pod = of_pod.map(|profile| profile.type_.as_str()).filter(is_bad);
+    let pod_level = spec.security_context.as_ref().and_then(|context| context.seccomp_profile.as_ref());
+    let pod_level = pod_level.map(|profile| profile.type_.as_str()).filter(is_bad);
     let (mut bad, mut values) = (Vec::new(), BTreeSet::new());
-    values.extend(of_pod);
+    values.extend(pod_level);
     for one in containers {
         let profile = one.context.and_then(|context| context.seccomp_profile.as_ref());
         if let Some(kind) = profile.map(|profile| profile.type_.as_str()).filter(is_bad) {
@@ -244,26 +264,30 @@ fn seccomp(spec: &PodSpec, containers: &[View<'_>], version: Version) -> Option<
             values.insert(kind);
         }
     }
-    let who = setters(of_pod.is_some(), &bad)?;
-    let detail = format!("{who} must not set securityContext.seccompProfile.type to {}", quoted_set(&values));
-    Some(Fault::new("seccompProfile", detail))
+    let offenders = format_offenders(pod_level.is_some(), &bad)?;
+    let detail = format!("{offenders} must not set securityContext.seccompProfile.type to {}", quoted_set(&values));
+    Some(Violation::new("seccompProfile", detail))
 }
 
-fn sysctls(spec: &PodSpec, version: Version) -> Option<Fault> {
-    let asked = spec.security_context.iter().flat_map(|context| context.sysctls.iter().flatten());
-    let is_allowed = |name: &str| SYSCTLS.iter().any(|(one, since)| *one == name && version.is_from(*since));
-    let bad: Vec<_> = asked.map(|sysctl| sysctl.name.as_str()).filter(|name| !is_allowed(name)).collect();
-    (!bad.is_empty()).then(|| Fault::new("forbidden sysctls", bad.join(", ")))
+fn sysctls(spec: &PodSpec, version: Version) -> Option<Violation> {
+    let requested = spec.security_context.iter().flat_map(|context| context.sysctls.iter().flatten());
+    let is_allowed =
+        |name: &str| ALLOWED_SYSCTLS.iter().any(|(one, since)| *one == name && version.is_at_least(*since));
+    let bad: Vec<_> = requested.map(|sysctl| sysctl.name.as_str()).filter(|name| !is_allowed(name)).collect();
+    (!bad.is_empty()).then(|| Violation::new("forbidden sysctls", bad.join(", ")))
 }
 
-fn host_process(spec: &PodSpec, containers: &[View<'_>]) -> Option<Fault> {
-    let of_pod = spec.security_context.as_ref().and_then(|context| context.windows_options.as_ref());
-    let pod_is_bad = of_pod.is_some_and(|options| options.host_process == Some(true));
-    let is_bad = |one: &&View<'_>| {
+fn host_process(spec: &PodSpec, containers: &[ContainerView<'_>]) -> Option<Violation> {
+    let pod_level = spec.security_context.as_ref().and_then(|context| context.windows_options.as_ref());
+    let pod_is_bad = pod_level.is_some_and(|options| options.host_process == Some(true));
+    let is_bad = |one: &&ContainerView<'_>| {
         let options = one.context.and_then(|context| context.windows_options.as_ref());
         options.is_some_and(|options| options.host_process == Some(true))
     };
     let bad: Vec<_> = containers.iter().filter(is_bad).map(|one| one.name).collect();
-    let who = setters(pod_is_bad, &bad)?;
-    Some(Fault::new("hostProcess", format!("{who} must not set securityContext.windowsOptions.hostProcess=true")))
+    let offenders = format_offenders(pod_is_bad, &bad)?;
+    Some(Violation::new(
+        "hostProcess",
+        format!("{offenders} must not set securityContext.windowsOptions.hostProcess=true"),
+    ))
 }

@@ -1,31 +1,29 @@
-//! The labels of a namespace, and the levels that they name.
+//! Parses the `pod-security.kubernetes.io/*` labels of a namespace.
 //!
 //! Source: `pod-security-admission/api/helpers.go`.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// How strict.
+/// A Pod Security Standard, ordered by strictness.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Level {
-    /// Everything goes.
+    /// Unrestricted.
     Privileged,
-    /// Nothing that is known to lead out of a container.
+    /// Prevents known container escapes.
     Baseline,
-    /// Hardened, as one should.
+    /// Follows hardening best practices.
     Restricted,
 }
 
-/// Of which minor version of Kubernetes the rules are; the latest is beyond all others.
+/// The Kubernetes minor version whose rules apply; `LATEST` sorts after all others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Version(u32);
 
 impl Version {
-    /// The rules as they are.
     pub(super) const LATEST: Self = Self(u32::MAX);
 
-    /// Whether the rules are those of this minor version or later ones.
-    pub(super) fn is_from(self, minor: u32) -> bool {
+    pub(super) fn is_at_least(self, minor: u32) -> bool {
         self.0 >= minor
     }
 }
@@ -51,38 +49,36 @@ impl fmt::Display for LevelVersion {
     }
 }
 
-/// What a namespace asks for.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Policy {
     pub(super) enforce: LevelVersion,
     pub(super) warn: LevelVersion,
 }
 
-/// A label that cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct LabelFault {
+pub(super) struct LabelError {
     pub(super) label: String,
     pub(super) value: String,
-    pub(super) why: &'static str,
+    pub(super) detail: &'static str,
 }
 
 impl Policy {
-    /// The policy that these labels ask for, and those of them that cannot be read. Source: `PolicyToEvaluate`.
-    pub(super) fn of(labels: &BTreeMap<String, String>) -> (Self, Vec<LabelFault>) {
-        let mut faults = Vec::new();
-        let mut read = |mode: &str, on_fault: Level| {
+    /// Also returns an error for each invalid label. Source: `PolicyToEvaluate`.
+    pub(super) fn from_labels(labels: &BTreeMap<String, String>) -> (Self, Vec<LabelError>) {
+        let mut errors = Vec::new();
+        let mut read = |mode: &str, fallback: Level| {
             let label = |suffix: &str| format!("pod-security.kubernetes.io/{mode}{suffix}");
-            let mut fault =
-                |label: String, value: &str, why| faults.push(LabelFault { label, value: value.into(), why });
+            let mut report =
+                |label: String, value: &str, detail| errors.push(LabelError { label, value: value.into(), detail });
             let level = labels.get(&label("")).map(|value| {
-                parse_level(value).map_err(|why| {
-                    fault(label(""), value, why);
-                    on_fault
+                parse_level(value).map_err(|detail| {
+                    report(label(""), value, detail);
+                    fallback
                 })
             });
             let version = labels.get(&label("-version")).map(|value| {
-                parse_version(value).unwrap_or_else(|why| {
-                    fault(label("-version"), value, why);
+                parse_version(value).unwrap_or_else(|detail| {
+                    report(label("-version"), value, detail);
                     Version::LATEST
                 })
             });
@@ -91,21 +87,21 @@ impl Policy {
         let enforce = read("enforce", Level::Restricted);
         read("audit", Level::Privileged);
         let warn = read("warn", Level::Privileged);
-        let level = |asked: Option<Result<Level, Level>>| match asked {
+        let level = |parsed: Option<Result<Level, Level>>| match parsed {
             Some(Ok(level) | Err(level)) => level,
             None => Level::Privileged,
         };
-        let of = |(asked, version): (Option<Result<Level, Level>>, Option<Version>)| LevelVersion {
-            level: level(asked),
+        let level_version = |(parsed, version): (Option<Result<Level, Level>>, Option<Version>)| LevelVersion {
+            level: level(parsed),
             version: version.unwrap_or(Version::LATEST),
         };
-        let mut policy = Self { enforce: of(enforce), warn: of(warn) };
-        // Who enforces without saying what to warn of is warned of the same.
+        let mut policy = Self { enforce: level_version(enforce), warn: level_version(warn) };
+        // Without a `warn` label, the warn level defaults to the enforce level.
         if warn.0.is_none() && matches!(enforce.0, Some(Ok(level)) if level > policy.warn.level) {
             policy.warn.level = policy.enforce.level;
             policy.warn.version = warn.1.unwrap_or(policy.enforce.version);
         }
-        (policy, faults)
+        (policy, errors)
     }
 }
 

@@ -1,5 +1,4 @@
-//! MutatingAdmissionPolicies: changes in CEL that the API server makes itself, by laying a configuration over the object or by a
-//! JSON patch.
+//! MutatingAdmissionPolicy: CEL mutations evaluated in the API server, as an apply configuration or a JSON patch.
 //!
 //! Source: `apiserver/pkg/admission/plugin/policy/{generic/policy_dispatcher.go,mutating/{dispatcher.go,patch}}`.
 
@@ -10,177 +9,186 @@ use crate::{decode, registry};
 use podlab_model::admissionregistration::{
     MatchResources, MutatingAdmissionPolicy, MutatingAdmissionPolicyBinding, MutatingAdmissionPolicySpec, Mutation,
 };
-use podlab_model::cel::{self, Constructed, Rights, Scope};
-use podlab_model::fields::{Shape, merge};
+use podlab_model::cel::{self, CelAuthorizer, Constructed, Scope};
+use podlab_model::fields::{MergeSchema, merge};
 use podlab_model::{Meta, Object, patch};
 
-use super::{decided, params, scope_of, with_variables};
+use super::{params, policy_scope, with_authorization, with_variables};
 use crate::admission::attributes::Attributes;
-use crate::admission::{Review, lookup_all, matching};
+use crate::admission::{AdmissionCtx, lookup_all, matching};
 
-/// Which policies are asked.
+/// Selects the policies to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::admission) enum Round {
-    /// All that are about the request.
+    /// All matching policies.
     First,
-    /// Those that want to see what others made of it (`reinvocationPolicy: IfNeeded`).
-    Again,
+    /// Only those with `reinvocationPolicy: IfNeeded`.
+    Reinvocation,
 }
 
-/// What a policy could not do, and what that makes of the request.
-struct Fault {
+struct PolicyError {
     message: String,
     reason: Reason,
 }
 
-/// Lets the policies that are bound change an object, one after the other, and says whether any did.
+/// Runs the matching bound policies in order; returns whether the object changed.
 ///
 /// # Errors
-/// What those that fail closed could not do.
+/// If a policy that fails closed has an error.
 pub(in crate::admission) fn mutate(
     object: &mut Object,
     old: Option<&Object>,
     round: Round,
-    review: &Review<'_>,
+    ctx: &AdmissionCtx<'_>,
 ) -> Result<bool, Box<Status>> {
-    let policies = lookup_all::<MutatingAdmissionPolicy>(review.store, "");
+    let policies = lookup_all::<MutatingAdmissionPolicy>(ctx.store, "");
     if policies.is_empty() {
         return Ok(false);
     }
-    let bindings = lookup_all::<MutatingAdmissionPolicyBinding>(review.store, "");
+    let bindings = lookup_all::<MutatingAdmissionPolicyBinding>(ctx.store, "");
     let before = object.clone();
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     for policy in &policies {
         let spec = policy.spec.clone().unwrap_or_default();
-        if round == Round::Again && spec.reinvocation_policy.as_deref() != Some("IfNeeded") {
+        if round == Round::Reinvocation && spec.reinvocation_policy.as_deref() != Some("IfNeeded") {
             continue;
         }
-        let asked = Attributes::of(review.request, Some(object), old);
-        let is_meant = |wanted: &MatchResources| matching::by_resources(wanted, &asked, review.store);
-        if !spec.match_constraints.as_ref().is_some_and(is_meant) {
+        let attrs = Attributes::new(ctx.request, Some(object), old);
+        let is_match = |wanted: &MatchResources| matching::matches_resources(wanted, &attrs, ctx.store);
+        if !spec.match_constraints.as_ref().is_some_and(is_match) {
             continue;
         }
         let name = policy.metadata.name();
         for binding in &bindings {
-            let bound = binding.spec.clone().unwrap_or_default();
-            if bound.policy_name.as_deref() != Some(name) || !bound.match_resources.as_ref().is_none_or(is_meant) {
+            let binding_spec = binding.spec.clone().unwrap_or_default();
+            if binding_spec.policy_name.as_deref() != Some(name)
+                || !binding_spec.match_resources.as_ref().is_none_or(is_match)
+            {
                 continue;
             }
-            let (new, found) = decided(review, |rights| {
+            let (new, found) = with_authorization(ctx, |rights| {
                 let mut new = object.clone();
-                let faults = invoke(&spec, binding, &mut new, old, review, rights);
-                (new, faults)
+                let errors = invoke(&spec, binding, &mut new, old, ctx, rights);
+                (new, errors)
             });
             *object = new;
-            let by = binding.metadata.name();
-            faults.extend(found.into_iter().filter(|_| spec.failure_policy.as_deref() != Some("Ignore")).map(
-                |fault| {
-                    let message = format!("policy '{name}' with binding '{by}' denied request: {}", fault.message);
-                    Fault { message, ..fault }
+            let binding_name = binding.metadata.name();
+            errors.extend(found.into_iter().filter(|_| spec.failure_policy.as_deref() != Some("Ignore")).map(
+                |error| {
+                    let message =
+                        format!("policy '{name}' with binding '{binding_name}' denied request: {}", error.message);
+                    PolicyError { message, ..error }
                 },
             ));
         }
     }
-    if faults.is_empty() { Ok(*object != before) } else { Err(refusal(faults, object, review)) }
+    if errors.is_empty() { Ok(*object != before) } else { Err(denial_status(errors, object, ctx)) }
 }
 
-/// What one policy does under one binding, for each of its parameters; what it could not do.
+/// Applies one policy under one binding, once for each parameter object.
 fn invoke(
     spec: &MutatingAdmissionPolicySpec,
     binding: &MutatingAdmissionPolicyBinding,
     object: &mut Object,
     old: Option<&Object>,
-    review: &Review<'_>,
-    rights: &Rights,
-) -> Vec<Fault> {
-    let asked = Attributes::of(review.request, Some(object), old);
+    ctx: &AdmissionCtx<'_>,
+    rights: &CelAuthorizer,
+) -> Vec<PolicyError> {
+    let attrs = Attributes::new(ctx.request, Some(object), old);
     let reference = binding.spec.as_ref().and_then(|spec| spec.param_ref.as_ref());
-    let params = match params::collect(spec.param_kind.as_ref(), reference, &asked, review.store) {
+    let params = match params::collect(spec.param_kind.as_ref(), reference, &attrs, ctx.store) {
         Ok(params) => params,
-        Err(why) => {
-            let message = format!("failed to configure binding: {why}");
-            return vec![Fault { message, reason: Reason::Forbidden }];
+        Err(detail) => {
+            let message = format!("failed to configure binding: {detail}");
+            return vec![PolicyError { message, reason: Reason::Forbidden }];
         }
     };
-    let mut faults = Vec::new();
-    let invalid = |message| Fault { message, reason: Reason::Invalid };
+    let mut errors = Vec::new();
+    let invalid = |message| PolicyError { message, reason: Reason::Invalid };
     for param in params {
-        let asked = Attributes::of(review.request, Some(object), old);
-        let scope = scope_of(&asked, &param, review, rights);
-        match matching::by_conditions(spec.match_conditions.as_deref().unwrap_or_default(), &scope) {
+        let attrs = Attributes::new(ctx.request, Some(object), old);
+        let scope = policy_scope(&attrs, &param, ctx, rights);
+        match matching::matches_conditions(spec.match_conditions.as_deref().unwrap_or_default(), &scope) {
             Ok(true) => {}
             Ok(false) => continue,
-            Err(why) => {
-                faults.push(invalid(why));
+            Err(detail) => {
+                errors.push(invalid(detail));
                 continue;
             }
         }
         for mutation in spec.mutations.iter().flatten() {
-            let asked = Attributes::of(review.request, Some(object), old);
-            let scope = scope_of(&asked, &param, review, rights);
+            let attrs = Attributes::new(ctx.request, Some(object), old);
+            let scope = policy_scope(&attrs, &param, ctx, rights);
             let (scope, _) = with_variables(spec.variables.as_deref().unwrap_or_default(), scope);
-            match changed(mutation, object, &asked.object, &scope) {
+            match apply_mutation(mutation, object, &attrs.object, &scope) {
                 Ok(Some(new)) => *object = new,
                 Ok(None) => {}
-                Err(why) => faults.push(invalid(why)),
+                Err(detail) => errors.push(invalid(detail)),
             }
         }
     }
-    faults
+    errors
 }
 
-/// The object after one mutation; `None` when a test of its patch says no.
-fn changed(mutation: &Mutation, object: &Object, now: &Value, scope: &Scope) -> Result<Option<Object>, String> {
+/// The mutated object; `None` if a JSON patch `test` operation fails.
+fn apply_mutation(
+    mutation: &Mutation,
+    object: &Object,
+    current: &Value,
+    scope: &Scope,
+) -> Result<Option<Object>, String> {
     let value = if mutation.patch_type == "JSONPatch" {
         let source = mutation.json_patch.as_ref().and_then(|patch| patch.expression.as_deref()).unwrap_or_default();
-        match patched(now, &cel::construct(source, scope)?)? {
+        match apply_json_patch(current, &cel::construct(source, scope)?)? {
             Some(value) => value,
             None => return Ok(None),
         }
     } else {
         let source = mutation.apply_configuration.as_ref().and_then(|one| one.expression.as_deref());
-        let made = cel::construct(source.unwrap_or_default(), scope)?;
-        let configuration = made.object("Object").map_err(|why| format!("type mismatch: {why}"))?;
-        applied(object, now, configuration).map_err(|why| format!("error applying patch: {why}"))?
+        let constructed = cel::construct(source.unwrap_or_default(), scope)?;
+        let configuration = constructed.object("Object").map_err(|detail| format!("type mismatch: {detail}"))?;
+        apply_configuration(object, current, configuration)
+            .map_err(|detail| format!("error applying patch: {detail}"))?
     };
     let (mut new, _) = decode::patched(object.kind(), value).map_err(|error| error.to_string())?;
-    registry::default(&mut new);
+    registry::apply_defaults(&mut new);
     Ok(Some(new))
 }
 
 /// Source: `(*jsonPatcher).Patch`.
-fn patched(now: &Value, operations: &Constructed) -> Result<Option<Value>, String> {
-    let operations = operations.json_patch().map_err(|why| format!("type mismatch: {why}"))?;
-    match patch::apply_json(now, &operations) {
+fn apply_json_patch(current: &Value, operations: &Constructed) -> Result<Option<Value>, String> {
+    let operations = operations.json_patch().map_err(|detail| format!("type mismatch: {detail}"))?;
+    match patch::apply_json(current, &operations) {
         Ok(value) => Ok(Some(value)),
-        // A patch whose test fails is left out without a word.
-        Err(why) if why.to_string().ends_with("test failed") => Ok(None),
-        Err(why) => Err(format!("JSON Patch: {why}")),
+        // A patch whose `test` fails is skipped silently.
+        Err(detail) if detail.to_string().ends_with("test failed") => Ok(None),
+        Err(detail) => Err(format!("JSON Patch: {detail}")),
     }
 }
 
 /// Source: `ApplyStructuredMergeDiff`.
-fn applied(object: &Object, now: &Value, mut configuration: Value) -> Result<Value, String> {
+fn apply_configuration(object: &Object, current: &Value, mut configuration: Value) -> Result<Value, String> {
     let kind = object.kind();
     configuration["apiVersion"] = json!(kind.api_version());
     configuration["kind"] = json!(kind.name());
-    let untyped = |why: String| format!("failed to convert patch object to typed object: {why}");
-    let (_, unknown) = decode::patched(kind, configuration.clone()).map_err(|error| untyped(error.to_string()))?;
+    let conversion_error = |detail: String| format!("failed to convert patch object to typed object: {detail}");
+    let (_, unknown) =
+        decode::patched(kind, configuration.clone()).map_err(|error| conversion_error(error.to_string()))?;
     if let Some(path) = unknown.first() {
-        return Err(untyped(format!(".{path}: field not declared in schema")));
+        return Err(conversion_error(format!(".{path}: field not declared in schema")));
     }
-    let shape = Shape::of(kind);
+    let shape = MergeSchema::for_kind(kind);
     let mut atomic = Vec::new();
     find_atomic(&configuration, shape, "", &mut atomic);
     if !atomic.is_empty() {
-        let named = atomic.join(", ");
-        return Err(format!("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {named}"));
+        let paths = atomic.join(", ");
+        return Err(format!("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: {paths}"));
     }
-    Ok(merge(now, &configuration, shape))
+    Ok(merge(current, &configuration, shape))
 }
 
-/// What is taken as a whole cannot be changed in part. Source: `findAtomics`.
-fn find_atomic(value: &Value, shape: Shape<'_>, path: &str, found: &mut Vec<String>) {
+/// Collects the paths of atomic maps and lists, which may not be mutated. Source: `findAtomics`.
+fn find_atomic(value: &Value, shape: MergeSchema<'_>, path: &str, found: &mut Vec<String>) {
     match value {
         Value::Object(fields) => {
             if shape.is_atomic_map() {
@@ -202,17 +210,18 @@ fn find_atomic(value: &Value, shape: Shape<'_>, path: &str, found: &mut Vec<Stri
     }
 }
 
-/// The first fault speaks for the request, all of them are among the causes. Source: `(*policyDispatcher).Dispatch`.
-fn refusal(faults: Vec<Fault>, object: &Object, review: &Review<'_>) -> Box<Status> {
-    let asked = Attributes::of(review.request, Some(object), None);
-    let mut status = Status::forbidden(asked.request.kind, asked.shown_name(), "");
-    if let Some(first) = faults.first() {
+/// The first error supplies the message; all are listed as causes. Source: `(*policyDispatcher).Dispatch`.
+fn denial_status(errors: Vec<PolicyError>, object: &Object, ctx: &AdmissionCtx<'_>) -> Box<Status> {
+    let attrs = Attributes::new(ctx.request, Some(object), None);
+    let mut status = Status::forbidden(attrs.request.kind, attrs.display_name(), "");
+    if let Some(first) = errors.first() {
         status.message.clone_from(&first.message);
         status.reason = first.reason;
     }
     if let Some(details) = &mut status.details {
-        let cause = |fault: Fault| FieldCause { reason: String::new(), message: fault.message, field: String::new() };
-        details.causes.extend(faults.into_iter().map(cause));
+        let cause =
+            |error: PolicyError| FieldCause { reason: String::new(), message: error.message, field: String::new() };
+        details.causes.extend(errors.into_iter().map(cause));
     }
     Box::new(status)
 }

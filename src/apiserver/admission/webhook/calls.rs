@@ -1,4 +1,4 @@
-//! What webhooks have been asked about a request, and what they have answered so far.
+//! The webhook calls of one request and their results, retained across write attempts.
 
 use std::net::SocketAddr;
 
@@ -14,85 +14,82 @@ use podlab_model::{Meta, Object};
 use super::hook::Hook;
 use super::{HookName, target};
 
-/// One question to one webhook. An object that has changed meanwhile makes it another question.
+/// Identifies one webhook invocation. If the stored object changes between attempts, the key differs and the webhook is called
+/// again.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Question {
+pub(crate) struct CallKey {
     hook: HookName,
     is_mutating: bool,
     round: u8,
-    /// The revision of the present state.
+    /// The revision of the stored object; 0 for a create.
     revision: u64,
 }
 
-impl Question {
+impl CallKey {
     pub(super) fn new(hook: &Hook, is_mutating: bool, round: u8, old: Option<&Object>) -> Self {
         let revision = old.map_or(0, |old| old.meta().revision());
         Self { hook: hook.name.clone(), is_mutating, round, revision }
     }
 }
 
-/// What came of a call: the `response` of the review, or why there is none.
-pub(crate) type Said = Result<Value, String>;
+/// The `response` of the AdmissionReview, or an error message.
+pub(crate) type CallResult = Result<Value, String>;
 
-/// A call that is to be made.
+/// A prepared webhook call.
 #[derive(Clone, Debug)]
 pub(crate) struct Call {
-    pub(crate) question: Question,
-    /// Where to, or why there is no such place.
+    pub(crate) key: CallKey,
+    /// The address, or the resolution error.
     pub(crate) to: Result<SocketAddr, String>,
-    /// As errors tell it.
+    /// For error messages.
     pub(crate) url: String,
     /// Path and query.
     pub(crate) path: String,
     pub(crate) timeout: SimDuration,
-    /// The UID of the review; its answer has the same.
+    /// The UID of the review, which the response must echo.
     pub(crate) uid: String,
     /// The AdmissionReview.
     pub(crate) body: Value,
 }
 
 impl Call {
-    /// What a client says of a request that did not come through.
-    pub(crate) fn failed(&self, why: &str) -> String {
-        format!("failed to call webhook: Post \"{}\": {why}", self.url)
+    /// The message for a transport error.
+    pub(crate) fn error_message(&self, reason: &str) -> String {
+        format!("failed to call webhook: Post \"{}\": {reason}", self.url)
     }
 }
 
-/// What is known so far.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Calls {
-    /// In the order in which they came.
-    answers: Vec<(Question, Said)>,
-    /// What an attempt has found out that it has to ask.
-    pub(crate) wanted: Vec<Call>,
+    /// In order of arrival.
+    results: Vec<(CallKey, CallResult)>,
+    /// The calls that the last attempt needs before it can continue.
+    pub(crate) queued: Vec<Call>,
 }
 
 impl Calls {
-    /// What a webhook has answered.
-    pub(super) fn answer(&self, question: &Question) -> Option<&Said> {
-        self.answers.iter().find(|(asked, _)| asked == question).map(|(_, said)| said)
+    pub(super) fn result_for(&self, key: &CallKey) -> Option<&CallResult> {
+        self.results.iter().find(|(other, _)| other == key).map(|(_, result)| result)
     }
 
-    /// When it has, among the others.
-    pub(super) fn place(&self, question: &Question) -> usize {
-        self.answers.iter().position(|(asked, _)| asked == question).unwrap_or(usize::MAX)
+    pub(super) fn arrival_order(&self, key: &CallKey) -> usize {
+        self.results.iter().position(|(other, _)| other == key).unwrap_or(usize::MAX)
     }
 
-    /// Takes an answer down.
-    pub(crate) fn tell(&mut self, question: Question, said: Said) {
-        self.answers.push((question, said));
+    pub(crate) fn record_result(&mut self, key: CallKey, result: CallResult) {
+        self.results.push((key, result));
     }
 
-    /// Wants to know something. The Status is what the attempt ends with; nobody sees it.
-    pub(super) fn ask(
+    /// Queues a call. The returned Status only aborts the attempt and never reaches the client.
+    pub(super) fn enqueue(
         &mut self,
-        question: Question,
+        key: CallKey,
         hook: &Hook,
         attributes: &Attributes<'_>,
         store: &Store<Stored>,
         random: &mut Stream,
     ) -> Box<Status> {
-        let target = target::locate(&hook.client, store, random);
+        let target = target::resolve(&hook.client, store, random);
         let uid = random.uuid();
         let mut request = attributes.to_value();
         request["uid"] = uid.as_str().into();
@@ -100,8 +97,8 @@ impl Calls {
         request["oldObject"] = attributes.old.clone();
         let body = json!({"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "request": request});
         let query = format!("?timeout={}s", hook.timeout.as_secs());
-        self.wanted.push(Call {
-            question,
+        self.queued.push(Call {
+            key,
             to: target.to,
             url: format!("{}{query}", target.url),
             path: format!("{}{query}", target.path),

@@ -1,4 +1,4 @@
-//! A webhook of either sort, as a configuration describes it.
+//! A common representation of mutating and validating webhooks.
 
 use std::sync::Arc;
 
@@ -15,7 +15,6 @@ use super::HookName;
 /// The default of `timeoutSeconds`.
 const TIMEOUT_SECONDS: u64 = 10;
 
-/// A webhook.
 #[derive(Clone, Debug)]
 pub(super) struct Hook {
     pub(super) name: HookName,

@@ -1,15 +1,14 @@
-//! Webhooks: HTTP servers that are asked about a request, and may change or refuse it.
+//! Mutating and validating admission webhooks.
 //!
-//! A call takes time, and a stage of the pipeline does not wait. So an attempt at a write that comes to a webhook which has not
-//! been asked yet says what it wants to know (`Calls::wanted`) and ends; the server makes the calls, and when they are
-//! answered attempts the write again, which finds the answers (`Calls`) and goes on. What was random in the first attempt is
-//! the same in the next, so that the question is, too.
+//! Pipeline stages cannot block. When a write attempt reaches a webhook that has not been called yet, it queues the call in
+//! `Calls::queued` and aborts. The server makes the calls and then retries the write, which finds the results in `Calls`. The
+//! retry draws the same random values, so it produces the same AdmissionReview.
 //!
 //! Source: `apiserver/pkg/admission/plugin/webhook/{mutating,validating}/dispatcher.go`.
 
-pub(crate) mod answer;
 pub(crate) mod calls;
 mod hook;
+pub(crate) mod response;
 mod target;
 
 use std::sync::Arc;
@@ -22,152 +21,149 @@ use podlab_model::Object;
 use podlab_model::admissionregistration::{MutatingWebhookConfiguration, ValidatingWebhookConfiguration};
 
 use super::attributes::{Attributes, is_exempt};
-use super::{Review, lookup_all, matching};
-use answer::Verdict;
-use calls::Question;
+use super::{AdmissionCtx, lookup_all, matching};
+use calls::CallKey;
 use hook::Hook;
+use response::Admitted;
 
-/// Asks the webhooks that may change an object. When one has changed it, `again` is called, and then once more those that want
-/// to see what others made of it (`reinvocationPolicy: IfNeeded`).
+/// Runs the mutating webhooks in order. If one changes the object, calls `reinvoke_built_in` and then reinvokes the webhooks
+/// with `reinvocationPolicy: IfNeeded`.
 ///
 /// # Errors
-/// What a webhook answers that refuses the request; anything at all while one is still to be asked.
+/// A webhook's rejection, or a placeholder while a call is queued.
 pub(super) fn mutate(
     object: &mut Object,
     old: Option<&Object>,
-    review: &mut Review<'_>,
-    again: impl FnOnce(&mut Object, &mut Review<'_>) -> Result<(), Box<Status>>,
+    ctx: &mut AdmissionCtx<'_>,
+    reinvoke_built_in: impl FnOnce(&mut Object, &mut AdmissionCtx<'_>) -> Result<(), Box<Status>>,
 ) -> Result<(), Box<Status>> {
-    let hooks = mutating(review);
-    if hooks.is_empty() || is_exempt(review.request.kind) {
+    let hooks = mutating_hooks(ctx);
+    if hooks.is_empty() || is_exempt(ctx.request.kind) {
         return Ok(());
     }
-    // Those that have been asked and want to be asked again, and those that have a reason to.
-    let (mut asked, mut due) = (Vec::new(), Vec::new());
+    // A reinvocable webhook runs again only if the object changed after it was called.
+    let (mut reinvocable, mut to_reinvoke) = (Vec::new(), Vec::new());
     let mut is_changed = false;
     for (index, hook) in hooks.iter().enumerate() {
-        let Some(has_changed) = change(object, old, hook, 0, review)? else { continue };
+        let Some(has_changed) = call_mutating_hook(object, old, hook, 0, ctx)? else { continue };
         if has_changed {
             is_changed = true;
-            due = asked.clone();
+            to_reinvoke = reinvocable.clone();
         }
         if hook.asks_again {
-            asked.push(index);
+            reinvocable.push(index);
         }
     }
     if !is_changed {
         return Ok(());
     }
     let before = object.clone();
-    again(object, review)?;
+    reinvoke_built_in(object, ctx)?;
     if *object != before {
-        due = asked;
+        to_reinvoke = reinvocable;
     }
-    for index in due {
-        change(object, old, &hooks[index], 1, review)?;
+    for index in to_reinvoke {
+        call_mutating_hook(object, old, &hooks[index], 1, ctx)?;
     }
     Ok(())
 }
 
-/// What one webhook makes of an object: `None` when it is not asked, otherwise whether it changes anything.
-fn change(
+/// Returns whether the webhook changed the object; `None` if it does not match the request.
+fn call_mutating_hook(
     object: &mut Object,
     old: Option<&Object>,
     hook: &Hook,
     round: u8,
-    review: &mut Review<'_>,
+    ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Option<bool>, Box<Status>> {
-    let attributes = Attributes::of(review.request, Some(object), old);
-    if !hook.is_about(&attributes, review.store)? {
+    let attributes = Attributes::new(ctx.request, Some(object), old);
+    if !hook.should_call(&attributes, ctx.store)? {
         return Ok(None);
     }
-    let question = Question::new(hook, true, round, old);
-    let Some(said) = review.calls.answer(&question).cloned() else {
-        return Err(review.calls.ask(question, hook, &attributes, review.store, review.random));
+    let key = CallKey::new(hook, true, round, old);
+    let Some(result) = ctx.calls.result_for(&key).cloned() else {
+        return Err(ctx.calls.enqueue(key, hook, &attributes, ctx.store, ctx.random));
     };
-    let Verdict { patch, warnings } = answer::judge(hook, said)?;
-    review.warnings.extend(warnings);
+    let Admitted { patch, warnings } = response::interpret(hook, result)?;
+    ctx.warnings.extend(warnings);
     let Some(patch) = patch else { return Ok(Some(false)) };
     let before = attributes.object;
-    let after = answer::patched(hook, &before, &patch)?;
+    let after = response::apply_patch(hook, &before, &patch)?;
     if after == before {
         return Ok(Some(false));
     }
     let (mut changed, _) = decode::patched(object.kind(), after)
-        .map_err(|error| Box::new(Status::internal(&crate::go_json::message(object.kind(), &error))))?;
-    registry::default(&mut changed);
+        .map_err(|error| Box::new(Status::internal(&crate::go_json::unmarshal_error(object.kind(), &error))))?;
+    registry::apply_defaults(&mut changed);
     *object = changed;
     Ok(Some(true))
 }
 
-/// Asks, all at once, the webhooks that may only refuse.
+/// Calls the validating webhooks in parallel.
 ///
 /// # Errors
-/// What the first of them to refuse says; anything at all while one is still to be asked.
+/// The first rejection to arrive, or a placeholder while a call is queued.
 pub(super) fn validate(
     attributes: &Attributes<'_>,
     old: Option<&Object>,
-    review: &mut Review<'_>,
+    ctx: &mut AdmissionCtx<'_>,
 ) -> Result<(), Box<Status>> {
-    let mut questions = Vec::new();
-    let mut waits = None;
-    let hooks = validating(review);
+    let mut completed = Vec::new();
+    let mut pending = None;
+    let hooks = validating_hooks(ctx);
     for hook in &hooks {
-        if !hook.is_about(attributes, review.store)? {
+        if !hook.should_call(attributes, ctx.store)? {
             continue;
         }
-        let question = Question::new(hook, false, 0, old);
-        if review.calls.answer(&question).is_none() {
-            waits = Some(review.calls.ask(question, hook, attributes, review.store, review.random));
+        let key = CallKey::new(hook, false, 0, old);
+        if ctx.calls.result_for(&key).is_none() {
+            pending = Some(ctx.calls.enqueue(key, hook, attributes, ctx.store, ctx.random));
         } else {
-            questions.push((review.calls.place(&question), question, hook));
+            completed.push((ctx.calls.arrival_order(&key), key, hook));
         }
     }
-    if let Some(wait) = waits {
-        return Err(wait);
+    if let Some(placeholder) = pending {
+        return Err(placeholder);
     }
-    questions.sort_by_key(|(place, ..)| *place);
-    let mut refusal = None;
-    for (_, question, hook) in questions {
-        let Some(said) = review.calls.answer(&question).cloned() else { continue };
-        match answer::judge(hook, said) {
-            Ok(verdict) => review.warnings.extend(verdict.warnings),
-            Err(status) => refusal = refusal.or(Some(status)),
+    completed.sort_by_key(|(order, ..)| *order);
+    let mut rejection = None;
+    for (_, key, hook) in completed {
+        let Some(result) = ctx.calls.result_for(&key).cloned() else { continue };
+        match response::interpret(hook, result) {
+            Ok(verdict) => ctx.warnings.extend(verdict.warnings),
+            Err(status) => rejection = rejection.or(Some(status)),
         }
     }
-    refusal.map_or(Ok(()), Err)
+    rejection.map_or(Ok(()), Err)
 }
 
-fn mutating(review: &Review<'_>) -> Vec<Hook> {
-    let all = lookup_all::<MutatingWebhookConfiguration>(review.store, "");
+fn mutating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
+    let all = lookup_all::<MutatingWebhookConfiguration>(ctx.store, "");
     all.iter().flat_map(|one| hook::of_mutating(one)).collect()
 }
 
-fn validating(review: &Review<'_>) -> Vec<Hook> {
-    let all = lookup_all::<ValidatingWebhookConfiguration>(review.store, "");
+fn validating_hooks(ctx: &AdmissionCtx<'_>) -> Vec<Hook> {
+    let all = lookup_all::<ValidatingWebhookConfiguration>(ctx.store, "");
     all.iter().flat_map(|one| hook::of_validating(one)).collect()
 }
 
 impl Hook {
-    /// Whether it is to be asked.
-    ///
-    /// # Errors
-    /// When a condition cannot be computed and the webhook fails closed.
-    fn is_about(&self, asked: &Attributes<'_>, store: &Store<Stored>) -> Result<bool, Box<Status>> {
-        if asked.is_exempt()
-            || !matching::by_rules(&self.rules, self.match_policy.as_deref(), asked)
-            || !matching::by_namespace(self.namespace_selector.as_ref(), asked, store)
-            || !matching::by_labels(self.object_selector.as_ref(), asked)
+    /// Fails if a match condition cannot be evaluated and the webhook fails closed.
+    fn should_call(&self, attrs: &Attributes<'_>, store: &Store<Stored>) -> Result<bool, Box<Status>> {
+        if attrs.is_exempt()
+            || !matching::matches_rules(&self.rules, self.match_policy.as_deref(), attrs)
+            || !matching::matches_namespace_selector(self.namespace_selector.as_ref(), attrs, store)
+            || !matching::matches_object_selector(self.object_selector.as_ref(), attrs)
         {
             return Ok(false);
         }
         if self.conditions.is_empty() {
             return Ok(true);
         }
-        match matching::by_conditions(&self.conditions, &matching::scope_of(asked)) {
+        match matching::matches_conditions(&self.conditions, &matching::cel_scope(attrs)) {
             Ok(holds) => Ok(holds),
             Err(_) if self.ignores_failures => Ok(false),
-            Err(why) => Err(Box::new(Status::forbidden(asked.request.kind, asked.shown_name(), &why))),
+            Err(reason) => Err(Box::new(Status::forbidden(attrs.request.kind, attrs.display_name(), &reason))),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Where a webhook is: the endpoints of a Service, or an address outside of which this cluster knows nothing.
+//! Resolves a webhook's `clientConfig`, a Service reference or a URL, to an address.
 //!
 //! Source: `apiserver/pkg/util/webhook/client.go`, `apiserver/pkg/util/proxy/proxy.go` (`ResolveEndpoint`: the API server picks an
 //! endpoint itself, as with `--enable-aggregator-routing`; there is no kube-proxy beside it).
@@ -14,28 +14,25 @@ use podlab_model::admissionregistration::{ServiceReference, WebhookClientConfig}
 use podlab_model::core::Service;
 use podlab_model::discovery::EndpointSlice;
 
-/// The port when none is given. Source: `SetDefaults_ServiceReference`.
-const PORT: i32 = 443;
-/// The label that tells to which Service a slice belongs.
-const SERVICE_LABEL: &str = "kubernetes.io/service-name";
+/// Source: `SetDefaults_ServiceReference`.
+const DEFAULT_PORT: i32 = 443;
+const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
 
-/// A place.
 pub(super) struct Target {
     pub(super) url: String,
     pub(super) path: String,
-    /// The address, or why there is none.
+    /// The address, or the resolution error.
     pub(super) to: Result<SocketAddr, String>,
 }
 
-/// Finds the place.
-pub(super) fn locate(client: &WebhookClientConfig, store: &Store<Stored>, random: &mut Stream) -> Target {
+pub(super) fn resolve(client: &WebhookClientConfig, store: &Store<Stored>, random: &mut Stream) -> Target {
     if let Some(service) = &client.service {
         let path = service.path.clone().unwrap_or_default();
         let slash = if path.starts_with('/') { "" } else { "/" };
         let path = format!("{slash}{path}");
-        let port = service.port.unwrap_or(PORT);
+        let port = service.port.unwrap_or(DEFAULT_PORT);
         let url = format!("https://{}.{}.svc:{port}{path}", service.name, service.namespace);
-        return Target { url, path, to: endpoint(service, port, store, random) };
+        return Target { url, path, to: pick_endpoint(service, port, store, random) };
     }
     let url = client.url.clone().unwrap_or_default();
     let rest = url.strip_prefix("https://").unwrap_or(&url);
@@ -44,7 +41,7 @@ pub(super) fn locate(client: &WebhookClientConfig, store: &Store<Stored>, random
         Some((host, port)) => (host, port.parse().unwrap_or(443)),
         None => (authority, 443_u16),
     };
-    // Of the world outside the cluster only addresses that are in it can be reached.
+    // External host names do not resolve; only IP addresses work in a URL.
     let to = match host.parse::<IpAddr>() {
         Ok(ip) => Ok(SocketAddr::new(ip, port)),
         Err(_) => Err(format!("dial tcp: lookup {host}: no such host")),
@@ -52,8 +49,8 @@ pub(super) fn locate(client: &WebhookClientConfig, store: &Store<Stored>, random
     Target { path: format!("/{path}"), url, to }
 }
 
-/// One of the ready endpoints of a Service.
-fn endpoint(
+/// A random ready endpoint of the Service.
+fn pick_endpoint(
     reference: &ServiceReference,
     port: i32,
     store: &Store<Stored>,
@@ -67,18 +64,18 @@ fn endpoint(
     if spec.type_.as_deref() == Some("ExternalName") {
         return Err(format!("dial tcp: lookup {}: no such host", spec.external_name.unwrap_or_default()));
     }
-    let Some(wanted) = spec.ports.iter().flatten().find(|one| one.port == port) else {
+    let Some(service_port) = spec.ports.iter().flatten().find(|one| one.port == port) else {
         return Err(format!("no service port {port} found for service \"{name}\""));
     };
     let mut found = Vec::new();
     for slice in lookup_all::<EndpointSlice>(store, &reference.namespace) {
-        if slice.metadata.label_map().get(SERVICE_LABEL) != Some(name) {
+        if slice.metadata.label_map().get(SERVICE_NAME_LABEL) != Some(name) {
             continue;
         }
-        let named = |port: &&podlab_model::discovery::EndpointPort| {
-            port.name.as_deref().unwrap_or_default() == wanted.name.as_deref().unwrap_or_default()
+        let has_same_name = |port: &&podlab_model::discovery::EndpointPort| {
+            port.name.as_deref().unwrap_or_default() == service_port.name.as_deref().unwrap_or_default()
         };
-        let Some(port) = slice.ports.iter().flatten().find(named).and_then(|port| port.port) else { continue };
+        let Some(port) = slice.ports.iter().flatten().find(has_same_name).and_then(|port| port.port) else { continue };
         let Ok(port) = u16::try_from(port) else { continue };
         for endpoint in slice.endpoints.iter().flatten() {
             if endpoint.conditions.as_ref().is_none_or(|conditions| conditions.ready != Some(false)) {

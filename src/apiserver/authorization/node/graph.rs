@@ -1,6 +1,6 @@
-//! Which Pods are on which node, so that it is found quickly what a kubelet needs.
+//! The Node authoriser's graph: an index of Pods by node.
 //!
-//! Source: `plugin/pkg/auth/authorizer/node/graph.go`, which keeps every edge; here the Pods of a node are asked what they refer to.
+//! Source: `plugin/pkg/auth/authorizer/node/graph.go`, which stores every edge; here a Pod's references are computed on demand.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,8 +20,7 @@ pub(in crate::authorization) struct Graph {
 }
 
 impl Graph {
-    /// As the store is now.
-    pub(in crate::authorization) fn of(store: &Store<Stored>) -> Self {
+    pub(in crate::authorization) fn from_store(store: &Store<Stored>) -> Self {
         let mut graph = Self::default();
         for entry in store.iter(&storage_key::range(Kind::Pod, "")) {
             graph.add(node_of(Some(entry)), &entry.key);
@@ -29,8 +28,7 @@ impl Graph {
         graph
     }
 
-    /// A Pod has changed.
-    pub(in crate::authorization) fn on_event(&mut self, event: &Event<Stored>) {
+    pub(in crate::authorization) fn on_pod_event(&mut self, event: &Event<Stored>) {
         let (before, after) = (node_of(event.previous.as_ref()), node_of(event.current.as_ref()));
         if before == after {
             return;
@@ -55,12 +53,12 @@ impl Graph {
     }
 
     /// Whether a Pod on `node` is this object, refers to it, or refers to the claim of this volume.
-    pub(super) fn leads_to(&self, node: &str, kind: Kind, namespace: &str, name: &str, store: &Store<Stored>) -> bool {
+    pub(super) fn has_path(&self, node: &str, kind: Kind, namespace: &str, name: &str, store: &Store<Stored>) -> bool {
         let claim;
         let (kind, namespace, name) = match kind {
             Kind::PersistentVolume => {
-                let Some((space, bound)) = claim_of(name, store) else { return false };
-                claim = (space, bound);
+                let Some((claim_namespace, bound)) = bound_claim(name, store) else { return false };
+                claim = (claim_namespace, bound);
                 (Kind::PersistentVolumeClaim, claim.0.as_str(), claim.1.as_str())
             }
             _ => (kind, namespace, name),
@@ -70,18 +68,18 @@ impl Graph {
             keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::peek(entry)).filter_map(Pod::of);
         pods.any(|pod| {
             pod.metadata.namespace() == namespace
-                && if kind == Kind::Pod { pod.metadata.name() == name } else { references::names(pod, kind, name) }
+                && if kind == Kind::Pod { pod.metadata.name() == name } else { references::refers_to(pod, kind, name) }
         })
     }
 }
 
-/// The claim that a volume is bound to, when the claim says so too.
-fn claim_of(volume: &str, store: &Store<Stored>) -> Option<(String, String)> {
-    let entry = store.get(&storage_key::of(Kind::PersistentVolume, "", volume))?;
+/// The namespace and name of a volume's claim, if the binding is mutual.
+fn bound_claim(volume: &str, store: &Store<Stored>) -> Option<(String, String)> {
+    let entry = store.get(&storage_key::for_object(Kind::PersistentVolume, "", volume))?;
     let volume = podlab_model::core::PersistentVolume::of(Stored::peek(entry)?)?;
     let claim = volume.spec.as_ref()?.claim_ref.as_ref()?;
     let (namespace, name) = (claim.namespace.clone()?, claim.name.clone()?);
-    let entry = store.get(&storage_key::of(Kind::PersistentVolumeClaim, &namespace, &name))?;
+    let entry = store.get(&storage_key::for_object(Kind::PersistentVolumeClaim, &namespace, &name))?;
     let claim = PersistentVolumeClaim::of(Stored::peek(entry)?)?;
     let bound = claim.spec.as_ref()?.volume_name.as_deref()?;
     (bound == volume.metadata.name()).then_some((namespace, name))

@@ -1,4 +1,4 @@
-//! `--authorization-mode=Node`: a kubelet may read what the Pods on its node refer to, and write what is its own.
+//! The Node authoriser: a kubelet may read the objects that its Pods refer to, and write its own objects.
 //!
 //! Source: `plugin/pkg/auth/authorizer/node/node_authorizer.go`, `pkg/auth/nodeidentifier/default.go`.
 
@@ -22,134 +22,134 @@ pub(super) use graph::Graph;
 /// The group of kubelets. Source: `user.NodesGroup`.
 const GROUP: &str = "system:nodes";
 const USER_PREFIX: &str = "system:node:";
-/// Where kubelets keep their leases. Source: `corev1.NamespaceNodeLease`.
-const LEASES: &str = "kube-node-lease";
-const ALLOWED: Said = Ok(());
+/// Source: `corev1.NamespaceNodeLease`.
+const LEASE_NAMESPACE: &str = "kube-node-lease";
+const ALLOWED: CheckResult = Ok(());
 
 /// `Err`: no opinion, for this reason.
-type Said = Result<(), String>;
+type CheckResult = Result<(), String>;
 
-/// The node whose kubelet a user is; `Some("")` when it does not say which.
+/// The node name of a kubelet user, which may be empty; `None` for other users.
 #[must_use]
-pub fn name_of(user: &User) -> Option<&str> {
+pub fn node_identity(user: &User) -> Option<&str> {
     let name = user.name.strip_prefix(USER_PREFIX)?;
     user.is_in(GROUP).then_some(name)
 }
 
-/// What the mode thinks, and why.
+/// The decision and its reason.
 pub(super) fn decide(attributes: &Attributes<'_>, graph: &Graph, store: &Store<Stored>) -> (Decision, String) {
-    let Some(node) = name_of(attributes.user) else { return (Decision::NoOpinion, String::new()) };
+    let Some(node) = node_identity(attributes.user) else { return (Decision::NoOpinion, String::new()) };
     if node.is_empty() {
         return (Decision::NoOpinion, format!("unknown node for user \"{}\"", attributes.user.name));
     }
-    let kubelet = Kubelet { node, graph, store };
-    match kubelet.may(attributes) {
+    let authorizer = NodeAuthorizer { node, graph, store };
+    match authorizer.authorize(attributes) {
         Ok(()) => (Decision::Allow, String::new()),
         Err(reason) => (Decision::NoOpinion, reason),
     }
 }
 
-/// A kubelet that asks.
-struct Kubelet<'a> {
+/// The checks for one requesting node.
+struct NodeAuthorizer<'a> {
     node: &'a str,
     graph: &'a Graph,
     store: &'a Store<Stored>,
 }
 
-impl Kubelet<'_> {
-    fn may(&self, asked: &Attributes<'_>) -> Said {
-        match (asked.group, asked.resource) {
-            ("", "secrets") => self.read_one(Kind::Secret, asked),
-            ("", "configmaps") => self.read_one(Kind::ConfigMap, asked),
-            ("", "persistentvolumeclaims") if asked.subresource == "status" => self.update_status(asked),
-            ("", "persistentvolumeclaims") => self.get(Kind::PersistentVolumeClaim, asked),
-            ("", "persistentvolumes") => self.get(Kind::PersistentVolume, asked),
-            ("resource.k8s.io", "resourceclaims") => self.get(Kind::ResourceClaim, asked),
-            ("storage.k8s.io", "volumeattachments") => self.get(Kind::VolumeAttachment, asked),
-            ("", "serviceaccounts") => self.create_token(asked),
-            ("coordination.k8s.io", "leases") => self.lease(asked),
-            ("storage.k8s.io", "csinodes") => self.own_object(asked, "CSINode"),
-            ("", "nodes") => self.node(asked),
-            ("", "pods") => self.pod(asked),
-            _ if is_for_all(asked) => ALLOWED,
+impl NodeAuthorizer<'_> {
+    fn authorize(&self, attrs: &Attributes<'_>) -> CheckResult {
+        match (attrs.group, attrs.resource) {
+            ("", "secrets") => self.authorize_read(Kind::Secret, attrs),
+            ("", "configmaps") => self.authorize_read(Kind::ConfigMap, attrs),
+            ("", "persistentvolumeclaims") if attrs.subresource == "status" => self.authorize_status_update(attrs),
+            ("", "persistentvolumeclaims") => self.authorize_get(Kind::PersistentVolumeClaim, attrs),
+            ("", "persistentvolumes") => self.authorize_get(Kind::PersistentVolume, attrs),
+            ("resource.k8s.io", "resourceclaims") => self.authorize_get(Kind::ResourceClaim, attrs),
+            ("storage.k8s.io", "volumeattachments") => self.authorize_get(Kind::VolumeAttachment, attrs),
+            ("", "serviceaccounts") => self.authorize_create_token(attrs),
+            ("coordination.k8s.io", "leases") => self.authorize_lease(attrs),
+            ("storage.k8s.io", "csinodes") => self.authorize_own_object(attrs, "CSINode"),
+            ("", "nodes") => self.authorize_node(attrs),
+            ("", "pods") => self.authorize_pod(attrs),
+            _ if is_allowed_for_all_nodes(attrs) => ALLOWED,
             _ => Err(String::new()),
         }
     }
 
     /// Get, list and watch of single objects that a Pod refers to.
-    fn read_one(&self, kind: Kind, asked: &Attributes<'_>) -> Said {
-        if !matches!(asked.verb, "get" | "list" | "watch") {
+    fn authorize_read(&self, kind: Kind, attrs: &Attributes<'_>) -> CheckResult {
+        if !matches!(attrs.verb, "get" | "list" | "watch") {
             return Err("can only read resources of this type".into());
         }
-        if !asked.subresource.is_empty() {
+        if !attrs.subresource.is_empty() {
             return Err("cannot read subresource".into());
         }
-        if asked.namespace.is_empty() {
+        if attrs.namespace.is_empty() {
             return Err("can only read namespaced object of this type".into());
         }
-        self.related(kind, asked)
+        self.authorize_related(kind, attrs)
     }
 
     /// Upstream's kubelet gets claims and volumes one by one; podlab's watches the single objects that its Pods refer to.
-    fn get(&self, kind: Kind, asked: &Attributes<'_>) -> Said {
+    fn authorize_get(&self, kind: Kind, attrs: &Attributes<'_>) -> CheckResult {
         let is_claim = matches!(kind, Kind::PersistentVolumeClaim | Kind::PersistentVolume);
-        if asked.verb != "get" && !(is_claim && matches!(asked.verb, "list" | "watch")) {
+        if attrs.verb != "get" && !(is_claim && matches!(attrs.verb, "list" | "watch")) {
             return Err("can only get individual resources of this type".into());
         }
-        if !asked.subresource.is_empty() {
+        if !attrs.subresource.is_empty() {
             return Err("cannot get subresource".into());
         }
-        self.related(kind, asked)
+        self.authorize_related(kind, attrs)
     }
 
-    fn update_status(&self, asked: &Attributes<'_>) -> Said {
-        if !matches!(asked.verb, "update" | "patch") {
+    fn authorize_status_update(&self, attrs: &Attributes<'_>) -> CheckResult {
+        if !matches!(attrs.verb, "update" | "patch") {
             return Err("can only get/update/patch this type".into());
         }
-        self.related(Kind::PersistentVolumeClaim, asked)
+        self.authorize_related(Kind::PersistentVolumeClaim, attrs)
     }
 
-    fn create_token(&self, asked: &Attributes<'_>) -> Said {
-        if asked.verb != "create" || asked.name.is_empty() {
+    fn authorize_create_token(&self, attrs: &Attributes<'_>) -> CheckResult {
+        if attrs.verb != "create" || attrs.name.is_empty() {
             return Err("can only create tokens for individual service accounts".into());
         }
-        if asked.subresource != "token" {
+        if attrs.subresource != "token" {
             return Err("can only create token subresource of serviceaccount".into());
         }
-        self.related(Kind::ServiceAccount, asked)
+        self.authorize_related(Kind::ServiceAccount, attrs)
     }
 
-    fn lease(&self, asked: &Attributes<'_>) -> Said {
-        if !matches!(asked.verb, "get" | "create" | "update" | "patch" | "delete") {
+    fn authorize_lease(&self, attrs: &Attributes<'_>) -> CheckResult {
+        if !matches!(attrs.verb, "get" | "create" | "update" | "patch" | "delete") {
             return Err("can only get, create, update, patch, or delete a node lease".into());
         }
-        if asked.namespace != LEASES {
-            return Err(format!("can only access leases in the \"{LEASES}\" system namespace"));
+        if attrs.namespace != LEASE_NAMESPACE {
+            return Err(format!("can only access leases in the \"{LEASE_NAMESPACE}\" system namespace"));
         }
-        if asked.verb != "create" && asked.name != self.node {
+        if attrs.verb != "create" && attrs.name != self.node {
             return Err("can only access node lease with the same name as the requesting node".into());
         }
         ALLOWED
     }
 
-    fn own_object(&self, asked: &Attributes<'_>, what: &str) -> Said {
-        if !matches!(asked.verb, "get" | "create" | "update" | "patch" | "delete") {
-            return Err(format!("can only get, create, update, patch, or delete a {what}"));
+    fn authorize_own_object(&self, attrs: &Attributes<'_>, kind: &str) -> CheckResult {
+        if !matches!(attrs.verb, "get" | "create" | "update" | "patch" | "delete") {
+            return Err(format!("can only get, create, update, patch, or delete a {kind}"));
         }
-        if !asked.subresource.is_empty() {
-            return Err(format!("cannot authorize {what} subresources"));
+        if !attrs.subresource.is_empty() {
+            return Err(format!("cannot authorize {kind} subresources"));
         }
-        if asked.verb != "create" && asked.name != self.node {
-            return Err(format!("can only access {what} with the same name as the requesting node"));
+        if attrs.verb != "create" && attrs.name != self.node {
+            return Err(format!("can only access {kind} with the same name as the requesting node"));
         }
         ALLOWED
     }
 
-    fn node(&self, asked: &Attributes<'_>) -> Said {
+    fn authorize_node(&self, attrs: &Attributes<'_>) -> CheckResult {
         let node = self.node;
-        match (asked.subresource, asked.verb) {
+        match (attrs.subresource, attrs.verb) {
             ("", "create" | "update" | "patch") | ("status", "update" | "patch") => ALLOWED,
-            ("", "get" | "list" | "watch") => match asked.name {
+            ("", "get" | "list" | "watch") => match attrs.name {
                 name if name == node => ALLOWED,
                 "" => Err(format!("node '{node}' cannot read all nodes, only its own Node object")),
                 name => Err(format!("node '{node}' cannot read '{name}', only its own Node object")),
@@ -158,54 +158,54 @@ impl Kubelet<'_> {
         }
     }
 
-    fn pod(&self, asked: &Attributes<'_>) -> Said {
-        match (asked.subresource, asked.verb) {
+    fn authorize_pod(&self, attrs: &Attributes<'_>) -> CheckResult {
+        match (attrs.subresource, attrs.verb) {
             ("", "create" | "delete") | ("status", "update" | "patch") | ("eviction", "create") => ALLOWED,
-            ("", "get") => self.related(Kind::Pod, asked),
-            ("", "list" | "watch") if asked.required_field("spec.nodeName") == self.node => ALLOWED,
-            ("", "list" | "watch") if !asked.name.is_empty() => self.related(Kind::Pod, asked),
+            ("", "get") => self.authorize_related(Kind::Pod, attrs),
+            ("", "list" | "watch") if attrs.required_field("spec.nodeName") == self.node => ALLOWED,
+            ("", "list" | "watch") if !attrs.name.is_empty() => self.authorize_related(Kind::Pod, attrs),
             ("", "list" | "watch") => Err("can only list/watch pods with spec.nodeName field selector".into()),
             _ => Err(String::new()),
         }
     }
 
-    /// Whether a Pod on the node leads to the object.
-    fn related(&self, kind: Kind, asked: &Attributes<'_>) -> Said {
-        if asked.name.is_empty() {
+    /// Allows access to an object that is reachable from the node in the graph.
+    fn authorize_related(&self, kind: Kind, attrs: &Attributes<'_>) -> CheckResult {
+        if attrs.name.is_empty() {
             return Err("No Object name found".into());
         }
         let found = match kind {
-            Kind::VolumeAttachment => self.is_attachment(asked.name),
-            _ => self.graph.leads_to(self.node, kind, asked.namespace, asked.name, self.store),
+            Kind::VolumeAttachment => self.owns_attachment(attrs.name),
+            _ => self.graph.has_path(self.node, kind, attrs.namespace, attrs.name, self.store),
         };
         let node = self.node;
         if found { ALLOWED } else { Err(format!("no relationship found between node '{node}' and this object")) }
     }
 
-    fn is_attachment(&self, name: &str) -> bool {
-        let entry = self.store.get(&storage_key::of(Kind::VolumeAttachment, "", name));
+    fn owns_attachment(&self, name: &str) -> bool {
+        let entry = self.store.get(&storage_key::for_object(Kind::VolumeAttachment, "", name));
         let attachment = entry.and_then(|entry| Stored::peek(entry)).and_then(VolumeAttachment::of);
         attachment.is_some_and(|attachment| attachment.spec.node_name == self.node)
     }
 }
 
-/// What all kubelets may do alike: the rules of `system:node` that no other case of this file looks at.
-fn is_for_all(asked: &Attributes<'_>) -> bool {
-    if !asked.is_resource() || !asked.subresource.is_empty() {
+/// The static rules of `system:node` that no other check in this file covers.
+fn is_allowed_for_all_nodes(attrs: &Attributes<'_>) -> bool {
+    if !attrs.is_resource() || !attrs.subresource.is_empty() {
         return false;
     }
-    let reads = matches!(asked.verb, "get" | "list" | "watch");
-    match (asked.group, asked.resource) {
+    let reads = matches!(attrs.verb, "get" | "list" | "watch");
+    match (attrs.group, attrs.resource) {
         ("", "services") | ("storage.k8s.io", "csidrivers") | ("node.k8s.io", "runtimeclasses") => reads,
-        ("", "events") => matches!(asked.verb, "create" | "update" | "patch"),
-        ("", "endpoints") => asked.verb == "get",
-        ("certificates.k8s.io", "certificatesigningrequests") => reads || asked.verb == "create",
-        ("authentication.k8s.io", "tokenreviews") => asked.verb == "create",
-        ("authorization.k8s.io", "subjectaccessreviews" | "localsubjectaccessreviews") => asked.verb == "create",
+        ("", "events") => matches!(attrs.verb, "create" | "update" | "patch"),
+        ("", "endpoints") => attrs.verb == "get",
+        ("certificates.k8s.io", "certificatesigningrequests") => reads || attrs.verb == "create",
+        ("authentication.k8s.io", "tokenreviews") => attrs.verb == "create",
+        ("authorization.k8s.io", "subjectaccessreviews" | "localsubjectaccessreviews") => attrs.verb == "create",
         ("resource.k8s.io", "resourceslices") => {
-            asked.verb == "create"
-                || (matches!(asked.verb, "list" | "watch" | "deletecollection")
-                    && Some(asked.required_field("spec.nodeName")) == name_of(asked.user))
+            attrs.verb == "create"
+                || (matches!(attrs.verb, "list" | "watch" | "deletecollection")
+                    && Some(attrs.required_field("spec.nodeName")) == node_identity(attrs.user))
         }
         _ => false,
     }

@@ -1,4 +1,4 @@
-//! What a kubelet may read and write.
+//! Tests of the Node authoriser.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use crate::{Outcome, Request, Standalone, User, Verb};
 use podlab_engine::SimTime;
 use podlab_model::{Kind, Object};
 
-fn told(outcome: Outcome) -> String {
+fn describe(outcome: Outcome) -> String {
     outcome.map_or_else(|status| status.message.clone(), |_| "allowed".to_owned())
 }
 
@@ -24,7 +24,7 @@ fn a_kubelet_reads_what_the_pods_of_its_node_refer_to() {
     server.create(Object::from_value(Kind::Pod, pod, &mut Vec::new()).unwrap());
     let mut get = |node: &str, kind, name: &str| {
         let user = Arc::new(User::new(&format!("system:node:{node}"), &["system:nodes", User::AUTHENTICATED]));
-        told(server.call(Request::new(&user, &"kubelet".into(), Verb::Get, kind, "default").named(name)))
+        describe(server.call(Request::new(&user, &"kubelet".into(), Verb::Get, kind, "default").named(name)))
     };
     assert_eq!(get("node-1", Kind::Secret, "used"), "allowed");
     assert_eq!(get("node-1", Kind::Pod, "web"), "allowed");

@@ -1,4 +1,5 @@
-//! Nobody grants what he does not hold: the check of those who write roles and bindings. The verbs `escalate` and `bind` lift it.
+//! Privilege escalation prevention: roles and bindings may grant only permissions that their writer holds, unless the writer
+//! has the verb `escalate` or `bind`.
 //!
 //! Source: `pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go`,
 //! `component-helpers/auth/rbac/validation/policy_comparator.go`.
@@ -14,8 +15,8 @@ use podlab_model::rbac::{PolicyRule, RoleRef};
 use podlab_model::{Kind, Object};
 
 use super::GROUP;
-use super::index::referenced;
-use super::rule::{covers_url, list};
+use super::index::referenced_rules;
+use super::rule::{covers_url, or_empty};
 
 /// Whether the user may write this role or binding.
 pub(crate) fn check(
@@ -25,104 +26,105 @@ pub(crate) fn check(
     authorizer: &Authorizer,
     store: &Store<Stored>,
 ) -> Result<(), Box<Status>> {
-    let writer = Writer { request, authorizer, store };
+    let checker = EscalationCheck { request, authorizer, store };
     match object {
-        Object::Role(role) => writer.role(object, role.rules.as_deref().unwrap_or_default()),
+        Object::Role(role) => checker.check_role(object, role.rules.as_deref().unwrap_or_default()),
         Object::ClusterRole(role) => {
             let aggregates =
                 |object: &Object| matches!(object, Object::ClusterRole(role) if role.aggregation_rule.is_some());
             if aggregates(object) || old.is_some_and(aggregates) {
-                writer.aggregation(object)?;
+                checker.check_aggregation(object)?;
             }
-            writer.role(object, role.rules.as_deref().unwrap_or_default())
+            checker.check_role(object, role.rules.as_deref().unwrap_or_default())
         }
-        Object::RoleBinding(binding) => writer.binding(object, &binding.role_ref),
-        Object::ClusterRoleBinding(binding) => writer.binding(object, &binding.role_ref),
+        Object::RoleBinding(binding) => checker.check_binding(object, &binding.role_ref),
+        Object::ClusterRoleBinding(binding) => checker.check_binding(object, &binding.role_ref),
         _ => Ok(()),
     }
 }
 
-/// Who writes.
-struct Writer<'a> {
+struct EscalationCheck<'a> {
     request: &'a Request,
     authorizer: &'a Authorizer,
     store: &'a Store<Stored>,
 }
 
-impl Writer<'_> {
-    fn may(&self, verb: &str, resource: &str, name: &str) -> bool {
+impl EscalationCheck<'_> {
+    fn is_allowed(&self, verb: &str, resource: &str, name: &str) -> bool {
         let attributes = Attributes::resource(&self.request.user, verb, GROUP, resource, name);
-        let attributes = attributes.within(&self.request.namespace);
+        let attributes = attributes.in_namespace(&self.request.namespace);
         self.authorizer.decide(&attributes, self.store).0 == Decision::Allow
     }
 
-    fn role(&self, object: &Object, rules: &[PolicyRule]) -> Result<(), Box<Status>> {
-        if self.may("escalate", object.kind().plural(), &self.request.name) {
+    fn check_role(&self, object: &Object, rules: &[PolicyRule]) -> Result<(), Box<Status>> {
+        if self.is_allowed("escalate", object.kind().plural(), &self.request.name) {
             return Ok(());
         }
-        self.confirm(rules).map_err(|why| Box::new(Status::forbidden(object.kind(), object.name(), &why)))
+        self.confirm_no_escalation(rules)
+            .map_err(|reason| Box::new(Status::forbidden(object.kind(), object.name(), &reason)))
     }
 
-    fn aggregation(&self, object: &Object) -> Result<(), Box<Status>> {
-        if self.may("escalate", object.kind().plural(), &self.request.name) {
+    fn check_aggregation(&self, object: &Object) -> Result<(), Box<Status>> {
+        if self.is_allowed("escalate", object.kind().plural(), &self.request.name) {
             return Ok(());
         }
         let all = || Some(vec!["*".to_owned()]);
         let everything =
             PolicyRule { api_groups: all(), resources: all(), verbs: vec!["*".to_owned()], ..PolicyRule::default() };
         let every_path = PolicyRule { non_resource_urls: all(), verbs: vec!["*".to_owned()], ..PolicyRule::default() };
-        self.confirm(&[everything, every_path]).map_err(|_| {
-            let why = "must have cluster-admin privileges to use an aggregationRule";
-            Box::new(Status::forbidden(object.kind(), object.name(), why))
+        self.confirm_no_escalation(&[everything, every_path]).map_err(|_| {
+            let reason = "must have cluster-admin privileges to use an aggregationRule";
+            Box::new(Status::forbidden(object.kind(), object.name(), reason))
         })
     }
 
-    fn binding(&self, object: &Object, role: &RoleRef) -> Result<(), Box<Status>> {
+    fn check_binding(&self, object: &Object, role: &RoleRef) -> Result<(), Box<Status>> {
         let kind = if role.kind == "Role" { Kind::Role } else { Kind::ClusterRole };
-        if self.may("bind", kind.plural(), &role.name) {
+        if self.is_allowed("bind", kind.plural(), &role.name) {
             return Ok(());
         }
-        let rules = referenced(role, &self.request.namespace, self.store)
+        let rules = referenced_rules(role, &self.request.namespace, self.store)
             .ok_or_else(|| Box::new(Status::not_found(kind, &role.name)))?;
-        self.confirm(&rules).map_err(|why| Box::new(Status::forbidden(object.kind(), object.name(), &why)))
+        self.confirm_no_escalation(&rules)
+            .map_err(|reason| Box::new(Status::forbidden(object.kind(), object.name(), &reason)))
     }
 
-    /// Whether the user holds all of this in the namespace of the request.
-    fn confirm(&self, rules: &[PolicyRule]) -> Result<(), String> {
+    /// Checks that the user holds all of `rules` in the request's namespace.
+    fn confirm_no_escalation(&self, rules: &[PolicyRule]) -> Result<(), String> {
         let user = &self.request.user;
         let index = self.authorizer.index(self.store);
-        let (held, faults) = index.rules_for(user, &self.request.namespace);
+        let (held, errors) = index.rules_for(user, &self.request.namespace);
         let missing: Vec<PolicyRule> = rules
             .iter()
-            .flat_map(single_rules)
+            .flat_map(break_down_rule)
             .filter(|single| !held.iter().any(|rule| covers(rule, single)))
             .collect();
         if missing.is_empty() {
             return Ok(());
         }
-        let texts: BTreeSet<String> = compact(missing).iter().map(text).collect();
+        let texts: BTreeSet<String> = compact(missing).iter().map(compact_string).collect();
         let texts: Vec<String> = texts.into_iter().collect();
         let groups: Vec<String> = user.groups.iter().map(|group| format!("\"{group}\"")).collect();
-        let mut why = format!(
+        let mut reason = format!(
             "user \"{}\" (groups=[{}]) is attempting to grant RBAC permissions not currently held:\n{}",
             user.name,
             groups.join(" "),
             texts.join("\n")
         );
-        if !faults.is_empty() {
-            why.push_str(&format!("; resolution errors: [{}]", faults.join(" ")));
+        if !errors.is_empty() {
+            reason.push_str(&format!("; resolution errors: [{}]", errors.join(" ")));
         }
-        Err(why)
+        Err(reason)
     }
 }
 
-/// A rule taken apart: one verb on one resource, name or path each.
+/// Splits a rule into rules with one verb and one resource, name or path each.
 #[must_use]
-pub fn single_rules(rule: &PolicyRule) -> Vec<PolicyRule> {
+pub fn break_down_rule(rule: &PolicyRule) -> Vec<PolicyRule> {
     let one = |text: &String| Some(vec![text.clone()]);
     let mut singles = Vec::new();
-    for group in list(&rule.api_groups) {
-        for resource in list(&rule.resources) {
+    for group in or_empty(&rule.api_groups) {
+        for resource in or_empty(&rule.resources) {
             for verb in &rule.verbs {
                 let base = PolicyRule {
                     api_groups: one(group),
@@ -130,7 +132,7 @@ pub fn single_rules(rule: &PolicyRule) -> Vec<PolicyRule> {
                     verbs: vec![verb.clone()],
                     ..PolicyRule::default()
                 };
-                let names = list(&rule.resource_names);
+                let names = or_empty(&rule.resource_names);
                 if names.is_empty() {
                     singles.push(base);
                 } else {
@@ -139,7 +141,7 @@ pub fn single_rules(rule: &PolicyRule) -> Vec<PolicyRule> {
             }
         }
     }
-    for url in list(&rule.non_resource_urls) {
+    for url in or_empty(&rule.non_resource_urls) {
         singles.extend(rule.verbs.iter().map(|verb| PolicyRule {
             non_resource_urls: one(url),
             verbs: vec![verb.clone()],
@@ -149,7 +151,7 @@ pub fn single_rules(rule: &PolicyRule) -> Vec<PolicyRule> {
     singles
 }
 
-/// Whether a rule that is held covers a single one.
+/// Whether `held` covers `single`, a result of `break_down_rule`.
 fn covers(held: &PolicyRule, single: &PolicyRule) -> bool {
     let within = |held: &[String], wanted: &[String]| {
         held.iter().any(|one| one == "*") || wanted.iter().all(|one| held.contains(one))
@@ -161,41 +163,41 @@ fn covers(held: &PolicyRule, single: &PolicyRule) -> bool {
                 held.contains(one) || any.is_some_and(|any| held.contains(&any))
             })
     };
-    let names = list(&held.resource_names);
-    let wanted_names = list(&single.resource_names);
+    let names = or_empty(&held.resource_names);
+    let wanted_names = or_empty(&single.resource_names);
     let names_match =
         names.is_empty() || (!wanted_names.is_empty() && wanted_names.iter().all(|one| names.contains(one)));
     within(&held.verbs, &single.verbs)
-        && within(list(&held.api_groups), list(&single.api_groups))
-        && resources(list(&held.resources), list(&single.resources))
-        && list(&single.non_resource_urls)
+        && within(or_empty(&held.api_groups), or_empty(&single.api_groups))
+        && resources(or_empty(&held.resources), or_empty(&single.resources))
+        && or_empty(&single.non_resource_urls)
             .iter()
-            .all(|path| list(&held.non_resource_urls).iter().any(|url| covers_url(url, path)))
+            .all(|path| or_empty(&held.non_resource_urls).iter().any(|url| covers_url(url, path)))
         && names_match
 }
 
-/// Single rules put together again where only their verbs differ. Source: `policy_compact.go`.
+/// Merges simple rules that differ only in their verbs. Source: `policy_compact.go`.
 #[must_use]
 pub fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
     let mut compacted: Vec<PolicyRule> = Vec::new();
     let is_simple = |rule: &PolicyRule| {
-        list(&rule.resource_names).len() <= 1
-            && list(&rule.non_resource_urls).is_empty()
-            && list(&rule.api_groups).len() == 1
-            && list(&rule.resources).len() == 1
+        or_empty(&rule.resource_names).len() <= 1
+            && or_empty(&rule.non_resource_urls).is_empty()
+            && or_empty(&rule.api_groups).len() == 1
+            && or_empty(&rule.resources).len() == 1
     };
     for rule in rules {
         let same = |other: &&mut PolicyRule| {
             is_simple(other)
                 && other.api_groups == rule.api_groups
                 && other.resources == rule.resources
-                && list(&other.resource_names) == list(&rule.resource_names)
+                && or_empty(&other.resource_names) == or_empty(&rule.resource_names)
         };
         match compacted.iter_mut().find(same).filter(|_| is_simple(&rule)) {
-            Some(present) => {
+            Some(existing) => {
                 for verb in rule.verbs {
-                    if !present.verbs.contains(&verb) {
-                        present.verbs.push(verb);
+                    if !existing.verbs.contains(&verb) {
+                        existing.verbs.push(verb);
                     }
                 }
             }
@@ -206,12 +208,12 @@ pub fn compact(rules: Vec<PolicyRule>) -> Vec<PolicyRule> {
 }
 
 /// `{APIGroups:[""], Resources:["pods"], Verbs:["get"]}`. Source: `CompactString`.
-fn text(rule: &PolicyRule) -> String {
+fn compact_string(rule: &PolicyRule) -> String {
     let fields = [
-        ("APIGroups", list(&rule.api_groups)),
-        ("Resources", list(&rule.resources)),
-        ("NonResourceURLs", list(&rule.non_resource_urls)),
-        ("ResourceNames", list(&rule.resource_names)),
+        ("APIGroups", or_empty(&rule.api_groups)),
+        ("Resources", or_empty(&rule.resources)),
+        ("NonResourceURLs", or_empty(&rule.non_resource_urls)),
+        ("ResourceNames", or_empty(&rule.resource_names)),
         ("Verbs", rule.verbs.as_slice()),
     ];
     let quoted = |texts: &[String]| texts.iter().map(|text| format!("\"{text}\"")).collect::<Vec<_>>().join(" ");

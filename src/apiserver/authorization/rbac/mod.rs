@@ -16,15 +16,14 @@ pub use index::Index;
 use crate::storage_key;
 use podlab_model::Kind;
 
-/// The group of roles and bindings.
 pub const GROUP: &str = "rbac.authorization.k8s.io";
 const KINDS: [Kind; 4] = [Kind::Role, Kind::RoleBinding, Kind::ClusterRole, Kind::ClusterRoleBinding];
 
 /// Whether a key of etcd is that of a role or a binding.
 #[must_use]
-pub fn concerns(key: &str) -> bool {
+pub fn is_rbac_key(key: &str) -> bool {
     let rest = key.strip_prefix("/registry/").unwrap_or_default();
-    // Most keys are told by their first letter.
+    // A cheap prefix test rules out most keys.
     (rest.starts_with("role") || rest.starts_with("clusterrole"))
         && KINDS.iter().any(|kind| key.starts_with(storage_key::prefix(*kind)))
 }

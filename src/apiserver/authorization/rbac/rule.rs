@@ -1,31 +1,29 @@
-//! One rule: what it allows.
+//! Matches a PolicyRule against authorisation attributes.
 //!
 //! Source: `pkg/apis/rbac/v1/evaluation_helpers.go`.
 
 use crate::authorization::Attributes;
 use podlab_model::rbac::PolicyRule;
 
-/// Whether a rule allows what is asked.
 #[must_use]
 pub fn allows(rule: &PolicyRule, attributes: &Attributes<'_>) -> bool {
-    if !any(&rule.verbs, attributes.verb) {
+    if !contains_or_wildcard(&rule.verbs, attributes.verb) {
         return false;
     }
     if !attributes.is_resource() {
-        return list(&rule.non_resource_urls).iter().any(|url| covers_url(url, attributes.path));
+        return or_empty(&rule.non_resource_urls).iter().any(|url| covers_url(url, attributes.path));
     }
-    any(list(&rule.api_groups), attributes.group)
-        && list(&rule.resources).iter().any(|one| covers_resource(one, attributes.resource, attributes.subresource))
-        && names_match(list(&rule.resource_names), attributes.name)
+    contains_or_wildcard(or_empty(&rule.api_groups), attributes.group)
+        && or_empty(&rule.resources).iter().any(|one| covers_resource(one, attributes.resource, attributes.subresource))
+        && names_match(or_empty(&rule.resource_names), attributes.name)
 }
 
-/// The texts of an optional list.
 #[must_use]
-pub fn list(texts: &Option<Vec<String>>) -> &[String] {
+pub fn or_empty(texts: &Option<Vec<String>>) -> &[String] {
     texts.as_deref().unwrap_or_default()
 }
 
-fn any(texts: &[String], wanted: &str) -> bool {
+fn contains_or_wildcard(texts: &[String], wanted: &str) -> bool {
     texts.iter().any(|text| text == "*" || text == wanted)
 }
 
@@ -33,7 +31,7 @@ fn names_match(names: &[String], name: &str) -> bool {
     names.is_empty() || names.iter().any(|one| one == name)
 }
 
-/// Whether `pods`, `pods/log`, `*/scale` or `*` covers a resource and its part.
+/// Whether `pods`, `pods/log`, `*/scale` or `*` covers a resource and subresource.
 fn covers_resource(pattern: &str, resource: &str, subresource: &str) -> bool {
     if pattern == "*" {
         return true;

@@ -1,12 +1,12 @@
 //! CustomResourceDefinitions. Source: `apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions}`,
 //! `pkg/controller/{status,establish}`.
 //!
-//! Simplified: a definition is accepted and established in the write that creates it; upstream two controllers of the same
-//! server do so a moment later. Names that another definition has are refused there and then.
+//! Simplified: a CRD is accepted and established in the write that creates it; upstream, two controllers do so asynchronously.
+//! Name conflicts are rejected in that write too.
 
 mod validation;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::apiextensions::{
     CustomResourceConversion, CustomResourceDefinition, CustomResourceDefinitionCondition,
@@ -57,7 +57,7 @@ impl Strategy for CustomResourceDefinition {
         if let Some(status) = &mut self.status {
             status.accepted_names = Some(self.spec.names.clone());
             let stored = status.stored_versions.get_or_insert_default();
-            // The first is meant; the validation finds others.
+            // Validation rejects more than one storage version.
             let version = self.spec.versions.iter().find(|version| version.storage);
             if let Some(version) = version.filter(|version| !stored.contains(&version.name)) {
                 stored.push(version.name.clone());

@@ -1,24 +1,25 @@
-//! What is wrong with a definition, in the order in which the API server finds it.
+//! Validation of CustomResourceDefinitions, in upstream's order.
 //!
-//! Source: `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema/validation.go`. Its internal
-//! form keeps what all versions have in common at the top, and speaks of it there: `spec.validation.openAPIV3Schema`.
+//! Source: `apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go`, `pkg/apiserver/schema/validation.go`. The
+//! internal type moves fields that all versions share to the top level, so their errors have paths such as
+//! `spec.validation.openAPIV3Schema`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::registry::internal_form;
-use crate::registry::pod_spec::one_of;
+use crate::registry::pod_spec::validate_one_of;
 use podlab_model::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceDefinition, CustomResourceDefinitionSpec,
     CustomResourceDefinitionVersion, CustomResourceValidation, JSONSchemaProps,
 };
-use podlab_model::custom_schema::{below, items};
+use podlab_model::custom_schema::{child_path, items};
 use podlab_model::{Meta, names};
 
-/// What a column may show. Source: `customResourceColumnDefinitionTypes`.
+/// Source: `customResourceColumnDefinitionTypes`.
 const COLUMN_TYPES: [&str; 5] = ["boolean", "date", "integer", "number", "string"];
 
 pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Errors) {
     let (spec, names) = (&definition.spec, &definition.spec.names);
-    // The name of one that is there cannot change, and is not looked at again.
+    // The name is immutable, so it is checked only on creation.
     let is_new = definition.metadata.resource_version.is_none();
     if is_new && definition.metadata.name() != format!("{}.{}", names.plural, spec.group) {
         let detail = "must be spec.names.plural+\".\"+spec.group";
@@ -28,15 +29,15 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
     if spec.scope.is_empty() {
         errors.required("spec.scope", "");
     } else {
-        one_of(Some(&spec.scope), &["Cluster", "Namespaced"], "spec.scope", errors);
+        validate_one_of(Some(&spec.scope), &["Cluster", "Namespaced"], "spec.scope", errors);
     }
     validate_versions(spec, errors);
     validate_names(definition, errors);
     if let Some(first) = spec.versions.first() {
-        if shares(spec, |version| &version.schema) && first.schema.is_some() {
+        if all_versions_share(spec, |version| &version.schema) && first.schema.is_some() {
             validate_schema(first.schema.as_ref(), "spec.validation.openAPIV3Schema", errors);
         }
-        if shares(spec, |version| &version.additional_printer_columns) {
+        if all_versions_share(spec, |version| &version.additional_printer_columns) {
             validate_columns(first.additional_printer_columns.as_deref(), "spec", errors);
         }
     }
@@ -57,8 +58,8 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
     let mut left: Vec<(usize, &String)> = stored.iter().enumerate().collect();
     for version in &definition.spec.versions {
         match left.iter().position(|(_, name)| **name == version.name) {
-            Some(place) => {
-                left.remove(place);
+            Some(position) => {
+                left.remove(position);
             }
             None if version.storage => {
                 let detail = format!("must have the storage version {}", version.name);
@@ -76,8 +77,10 @@ fn validate_stored_versions(definition: &CustomResourceDefinition, errors: &mut 
     }
 }
 
-/// Whether all versions have the same of something.
-fn shares<T: PartialEq>(spec: &CustomResourceDefinitionSpec, part: fn(&CustomResourceDefinitionVersion) -> &T) -> bool {
+fn all_versions_share<T: PartialEq>(
+    spec: &CustomResourceDefinitionSpec,
+    part: fn(&CustomResourceDefinitionVersion) -> &T,
+) -> bool {
     spec.versions.windows(2).all(|pair| part(&pair[0]) == part(&pair[1]))
 }
 
@@ -92,8 +95,10 @@ fn validate_group(group: &str, errors: &mut Errors) {
 }
 
 fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
-    let (has_schema, has_columns) =
-        (!shares(spec, |version| &version.schema), !shares(spec, |version| &version.additional_printer_columns));
+    let (has_schema, has_columns) = (
+        !all_versions_share(spec, |version| &version.schema),
+        !all_versions_share(spec, |version| &version.additional_printer_columns),
+    );
     for (index, version) in spec.versions.iter().enumerate() {
         let field = format!("spec.versions[{index}]");
         errors.all_invalid(format_args!("{field}.name"), &version.name, names::dns1035_label(&version.name));
@@ -109,33 +114,33 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
     let is_repeated = |version: &CustomResourceDefinitionVersion| {
         spec.versions.iter().filter(|other| other.name == version.name).count() > 1
     };
-    let faults = [
+    let checks = [
         (spec.versions.iter().any(is_repeated), "must contain unique version names"),
         (
             spec.versions.iter().filter(|version| version.storage).count() != 1,
             "must have exactly one version marked as storage version",
         ),
     ];
-    for (_, detail) in faults.into_iter().filter(|(is_wrong, _)| *is_wrong) {
-        errors.invalid_text("spec.versions", &shown(spec), detail);
+    for (_, detail) in checks.into_iter().filter(|(is_wrong, _)| *is_wrong) {
+        errors.invalid_preformatted("spec.versions", &versions_json(spec), detail);
     }
 }
 
-/// The versions without what is kept at the top.
-fn shown(spec: &CustomResourceDefinitionSpec) -> String {
+/// The versions in internal form, without the fields that they all share.
+fn versions_json(spec: &CustomResourceDefinitionSpec) -> String {
     let mut versions = spec.versions.clone();
-    let keeps = [
-        shares(spec, |version| &version.schema),
-        shares(spec, |version| &version.subresources),
-        shares(spec, |version| &version.additional_printer_columns),
+    let is_shared = [
+        all_versions_share(spec, |version| &version.schema),
+        all_versions_share(spec, |version| &version.subresources),
+        all_versions_share(spec, |version| &version.additional_printer_columns),
     ];
     for version in &mut versions {
-        version.schema.take_if(|_| keeps[0]);
-        version.subresources.take_if(|_| keeps[1]);
-        version.additional_printer_columns.take_if(|_| keeps[2]);
+        version.schema.take_if(|_| is_shared[0]);
+        version.subresources.take_if(|_| is_shared[1]);
+        version.additional_printer_columns.take_if(|_| is_shared[2]);
     }
     let all: Vec<_> =
-        versions.iter().map(|version| internal_form::text("CustomResourceDefinitionVersion", version)).collect();
+        versions.iter().map(|version| internal_form::to_json("CustomResourceDefinitionVersion", version)).collect();
     format!("[{}]", all.join(","))
 }
 
@@ -152,8 +157,8 @@ fn validate_names(definition: &CustomResourceDefinition, errors: &mut Errors) {
     if names.kind.is_empty() {
         errors.required("spec.names.kind", "");
     } else {
-        let faults = names::dns1035_label(&names.kind.to_lowercase());
-        errors.all_invalid("spec.names.kind", &names.kind, faults);
+        let messages = names::dns1035_label(&names.kind.to_lowercase());
+        errors.all_invalid("spec.names.kind", &names.kind, messages);
     }
     for (index, short) in names.short_names.iter().flatten().enumerate() {
         errors.all_invalid(format_args!("spec.names.shortNames[{index}]"), short, names::dns1035_label(short));
@@ -200,35 +205,35 @@ fn validate_schema(schema: Option<&CustomResourceValidation>, field: &str, error
 
 fn validate_patterns(schema: &JSONSchemaProps, field: &str, errors: &mut Errors) {
     if let Some(pattern) = &schema.pattern
-        && let Err(fault) = regex::Regex::new(pattern)
+        && let Err(error) = regex::Regex::new(pattern)
     {
-        let fault = fault.to_string();
-        let why = fault.lines().next_back().unwrap_or_default().trim_start_matches("error: ");
-        let detail = format!("must be a valid regular expression, but isn't: error parsing regexp: {why}");
+        let error = error.to_string();
+        let reason = error.lines().next_back().unwrap_or_default().trim_start_matches("error: ");
+        let detail = format!("must be a valid regular expression, but isn't: error parsing regexp: {reason}");
         errors.invalid(format_args!("{field}.pattern"), pattern.as_str(), detail);
     }
-    each_below(schema, field, &mut |inner, field| validate_patterns(inner, field, errors));
+    for_each_subschema(schema, field, &mut |inner, field| validate_patterns(inner, field, errors));
 }
 
 /// Every field must have a type. Source: `validateStructuralInvariants`.
 fn validate_structure(schema: &JSONSchemaProps, field: &str, errors: &mut Errors) {
-    let is_free =
+    let allows_untyped =
         schema.x_kubernetes_preserve_unknown_fields == Some(true) || schema.x_kubernetes_int_or_string == Some(true);
-    if schema.type_.as_ref().is_none_or(String::is_empty) && !is_free {
+    if schema.type_.as_ref().is_none_or(String::is_empty) && !allows_untyped {
         errors.required(format_args!("{field}.type"), "must not be empty for specified object fields");
     }
     if schema.type_.as_deref() == Some("array") && schema.items.is_none() {
         errors.required(format_args!("{field}.items"), "must be specified");
     }
-    each_below(schema, field, &mut |inner, field| validate_structure(inner, field, errors));
+    for_each_subschema(schema, field, &mut |inner, field| validate_structure(inner, field, errors));
 }
 
 /// Visits the schemas of the fields and of the items.
-fn each_below(schema: &JSONSchemaProps, field: &str, visit: &mut dyn FnMut(&JSONSchemaProps, &str)) {
+fn for_each_subschema(schema: &JSONSchemaProps, field: &str, visit: &mut dyn FnMut(&JSONSchemaProps, &str)) {
     for (name, inner) in schema.properties.iter().flatten() {
         visit(inner, &format!("{field}.properties[{name}]"));
     }
     if let Some(inner) = items(schema) {
-        visit(inner, &below(field, "items"));
+        visit(inner, &child_path(field, "items"));
     }
 }

@@ -1,6 +1,6 @@
-//! Which nodes a Pod wants, and which neighbours. Source: `validateAffinity`, `ValidateNodeSelector`.
+//! Validation of node affinity and Pod (anti-)affinity. Source: `validateAffinity`, `ValidateNodeSelector`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::label_selector;
 use podlab_model::core::{
@@ -13,41 +13,41 @@ use super::label_keys;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
-const NO_OPERATOR: &str = "not a valid selector operator";
+const INVALID_OPERATOR: &str = "not a valid selector operator";
 
-/// What is wrong with the affinities of a Pod.
 pub(super) fn validate(affinity: &Affinity, field: Path<'_>, errors: &mut Errors) {
     if let Some(nodes) = &affinity.node_affinity {
-        validate_nodes(nodes, field.child("nodeAffinity"), errors);
+        validate_node_affinity(nodes, field.child("nodeAffinity"), errors);
     }
     if let Some(pods) = &affinity.pod_affinity {
         let (required, preferred) = (
             pods.required_during_scheduling_ignored_during_execution.as_deref(),
             pods.preferred_during_scheduling_ignored_during_execution.as_deref(),
         );
-        validate_pods(required, preferred, field.child("podAffinity"), errors);
+        validate_pod_affinity(required, preferred, field.child("podAffinity"), errors);
     }
     if let Some(pods) = &affinity.pod_anti_affinity {
         let (required, preferred) = (
             pods.required_during_scheduling_ignored_during_execution.as_deref(),
             pods.preferred_during_scheduling_ignored_during_execution.as_deref(),
         );
-        validate_pods(required, preferred, field.child("podAntiAffinity"), errors);
+        validate_pod_affinity(required, preferred, field.child("podAntiAffinity"), errors);
     }
 }
 
-fn validate_nodes(affinity: &NodeAffinity, field: Path<'_>, errors: &mut Errors) {
+fn validate_node_affinity(affinity: &NodeAffinity, field: Path<'_>, errors: &mut Errors) {
     if let Some(selector) = &affinity.required_during_scheduling_ignored_during_execution {
         validate_node_selector(selector, field.child(REQUIRED), errors);
     }
     let field = field.child(PREFERRED);
-    for (index, wish) in affinity.preferred_during_scheduling_ignored_during_execution.iter().flatten().enumerate() {
-        weight(wish.weight, field.index(index), errors);
-        validate_term(&wish.preference, false, field.index(index).child("preference"), errors);
+    for (index, weighted) in affinity.preferred_during_scheduling_ignored_during_execution.iter().flatten().enumerate()
+    {
+        validate_weight(weighted.weight, field.index(index), errors);
+        validate_term(&weighted.preference, false, field.index(index).child("preference"), errors);
     }
 }
 
-/// What is wrong with nodes that are asked for, by a Pod or by a volume.
+/// Used for Pods and PersistentVolumes.
 pub(in crate::registry) fn validate_node_selector(selector: &NodeSelector, field: Path<'_>, errors: &mut Errors) {
     let field = field.child("nodeSelectorTerms");
     if selector.node_selector_terms.is_empty() {
@@ -58,13 +58,13 @@ pub(in crate::registry) fn validate_node_selector(selector: &NodeSelector, field
     }
 }
 
-fn weight(weight: i32, field: Path<'_>, errors: &mut Errors) {
+fn validate_weight(weight: i32, field: Path<'_>, errors: &mut Errors) {
     if !(1..=100).contains(&weight) {
         errors.invalid(field.child("weight"), weight, "must be in the range 1-100");
     }
 }
 
-/// What is wrong with a term. Values are looked at only where a node must have them.
+/// Label values are validated only in required terms.
 fn validate_term(term: &NodeSelectorTerm, is_required: bool, field: Path<'_>, errors: &mut Errors) {
     let expressions = field.child("matchExpressions");
     for (index, requirement) in term.match_expressions.iter().flatten().enumerate() {
@@ -90,7 +90,7 @@ fn validate_expression(requirement: &NodeSelectorRequirement, is_required: bool,
             errors.required(field.child("values"), "must be specified single value when `operator` is 'Lt' or 'Gt'");
         }
         "In" | "NotIn" | "Exists" | "DoesNotExist" | "Gt" | "Lt" => {}
-        other => errors.invalid(field.child("operator"), other, NO_OPERATOR),
+        other => errors.invalid(field.child("operator"), other, INVALID_OPERATOR),
     }
     errors.all_invalid(field.child("key"), &requirement.key, names::label_key(&requirement.key));
     for (index, value) in values.iter().enumerate().filter(|_| is_required) {
@@ -106,7 +106,7 @@ fn validate_match_field(requirement: &NodeSelectorRequirement, field: Path<'_>, 
             errors.required(field.child("values"), detail);
         }
         "In" | "NotIn" => {}
-        other => errors.invalid(field.child("operator"), other, NO_OPERATOR),
+        other => errors.invalid(field.child("operator"), other, INVALID_OPERATOR),
     }
     if requirement.key != "metadata.name" {
         return errors.invalid(field.child("key"), requirement.key.as_str(), "not a valid field selector key");
@@ -116,7 +116,7 @@ fn validate_match_field(requirement: &NodeSelectorRequirement, field: Path<'_>, 
     }
 }
 
-fn validate_pods(
+fn validate_pod_affinity(
     required: Option<&[PodAffinityTerm]>,
     preferred: Option<&[WeightedPodAffinityTerm]>,
     field: Path<'_>,
@@ -127,9 +127,9 @@ fn validate_pods(
         validate_pod_term(term, terms.index(index), errors);
     }
     let terms = field.child(PREFERRED);
-    for (index, wish) in preferred.unwrap_or_default().iter().enumerate() {
-        weight(wish.weight, terms.index(index), errors);
-        validate_pod_term(&wish.pod_affinity_term, terms.index(index).child("podAffinityTerm"), errors);
+    for (index, weighted) in preferred.unwrap_or_default().iter().enumerate() {
+        validate_weight(weighted.weight, terms.index(index), errors);
+        validate_pod_term(&weighted.pod_affinity_term, terms.index(index).child("podAffinityTerm"), errors);
     }
 }
 

@@ -1,23 +1,22 @@
-//! Containers: those that run, those that run before them, and those that come in later to look around.
+//! Validation of containers and init containers.
 //!
 //! Source: `validateContainers`, `validateInitContainers`, `validateContainerCommon`, `validateContainerOnlyForPod`.
 
 use std::collections::BTreeSet;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::{probe, resources, volume};
 use podlab_model::core::{Container, PodSpec};
 use podlab_model::names;
 
-use super::{RESTART_POLICIES, environment, one_of, port_number, security_context};
+use super::{RESTART_POLICIES, environment, security_context, validate_one_of, validate_port_number};
 
 const PULL_POLICIES: [&str; 3] = ["Always", "IfNotPresent", "Never"];
 const MESSAGE_POLICIES: [&str; 2] = ["File", "FallbackToLogsOnError"];
 const PROTOCOLS: [&str; 3] = ["SCTP", "TCP", "UDP"];
-const NO_INIT: &str = "may not be set for init containers without restartPolicy=Always";
+const SIDECAR_ONLY: &str = "may not be set for init containers without restartPolicy=Always";
 
-/// What is wrong with the containers of a spec.
 pub(super) fn validate_all(spec: &PodSpec, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
     let containers = field.child("containers");
     if spec.containers.is_empty() {
@@ -32,7 +31,7 @@ pub(super) fn validate_all(spec: &PodSpec, field: Path<'_>, volumes: &BTreeSet<&
         }
         probe::validate_all(container, field, spec.termination_grace_period_seconds, errors);
     }
-    host_ports_are_unique(&spec.containers, containers, errors);
+    validate_unique_host_ports(&spec.containers, containers, errors);
     let inits = field.child("initContainers");
     for (index, container) in spec.init_containers.iter().flatten().enumerate() {
         let field = inits.index(index);
@@ -40,16 +39,16 @@ pub(super) fn validate_all(spec: &PodSpec, field: Path<'_>, volumes: &BTreeSet<&
         if !seen.insert(container.name.as_str()) && !container.name.is_empty() {
             errors.duplicate(field.child("name"), container.name.as_str());
         }
-        host_ports_are_unique(std::slice::from_ref(container), inits, errors);
+        validate_unique_host_ports(std::slice::from_ref(container), inits, errors);
         if container.restart_policy.as_deref() == Some("Always") {
             probe::validate_all(container, field, spec.termination_grace_period_seconds, errors);
         } else {
-            is_plain(container, field, errors);
+            forbid_probes_and_hooks(container, field, errors);
         }
     }
 }
 
-/// What is wrong with a container of any sort.
+/// The rules common to all container types.
 fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, errors: &mut Errors) {
     if container.name.is_empty() {
         errors.required(field.child("name"), "");
@@ -60,20 +59,20 @@ fn validate(container: &Container, field: Path<'_>, volumes: &BTreeSet<&str>, er
         errors.required(field.child("image"), "");
     }
     let policy = container.termination_message_policy.as_deref();
-    one_of(policy, &MESSAGE_POLICIES, field.child("terminationMessagePolicy"), errors);
+    validate_one_of(policy, &MESSAGE_POLICIES, field.child("terminationMessagePolicy"), errors);
     validate_ports(container, field.child("ports"), errors);
     environment::validate(container, field, errors);
     volume::validate_mounts(container, field.child("volumeMounts"), volumes, errors);
-    one_of(container.image_pull_policy.as_deref(), &PULL_POLICIES, field.child("imagePullPolicy"), errors);
+    validate_one_of(container.image_pull_policy.as_deref(), &PULL_POLICIES, field.child("imagePullPolicy"), errors);
     resources::validate(container.resources.as_ref(), field.child("resources"), errors);
     if let Some(context) = &container.security_context {
         security_context::validate_container(context, field.child("securityContext"), errors);
     }
-    one_of(container.restart_policy.as_deref(), &RESTART_POLICIES, field.child("restartPolicy"), errors);
+    validate_one_of(container.restart_policy.as_deref(), &RESTART_POLICIES, field.child("restartPolicy"), errors);
 }
 
-/// An init container that ends before the others begin has nothing to probe and no time to stop in.
-fn is_plain(container: &Container, field: Path<'_>, errors: &mut Errors) {
+/// For init containers that are not sidecars.
+fn forbid_probes_and_hooks(container: &Container, field: Path<'_>, errors: &mut Errors) {
     let given = [
         ("lifecycle", container.lifecycle.is_some()),
         ("livenessProbe", container.liveness_probe.is_some()),
@@ -81,7 +80,7 @@ fn is_plain(container: &Container, field: Path<'_>, errors: &mut Errors) {
         ("startupProbe", container.startup_probe.is_some()),
     ];
     for (name, _) in given.iter().filter(|(_, given)| *given) {
-        errors.forbidden(field.child(name), NO_INIT);
+        errors.forbidden(field.child(name), SIDECAR_ONLY);
     }
 }
 
@@ -90,29 +89,29 @@ fn validate_ports(container: &Container, field: Path<'_>, errors: &mut Errors) {
     for (index, port) in container.ports.iter().flatten().enumerate() {
         let field = field.index(index);
         if let Some(name) = port.name.as_deref().filter(|name| !name.is_empty()) {
-            let faults = names::port_name(name);
-            if faults.is_empty() && !seen.insert(name) {
+            let messages = names::port_name(name);
+            if messages.is_empty() && !seen.insert(name) {
                 errors.duplicate(field.child("name"), name);
             }
-            errors.all_invalid(field.child("name"), name, faults);
+            errors.all_invalid(field.child("name"), name, messages);
         }
         if port.container_port == 0 {
             errors.required(field.child("containerPort"), "");
         } else {
-            port_number(port.container_port, field.child("containerPort"), errors);
+            validate_port_number(port.container_port, field.child("containerPort"), errors);
         }
         if let Some(host_port) = port.host_port.filter(|port| *port != 0) {
-            port_number(host_port, field.child("hostPort"), errors);
+            validate_port_number(host_port, field.child("hostPort"), errors);
         }
         match port.protocol.as_deref().unwrap_or_default() {
             "" => errors.required(field.child("protocol"), ""),
-            protocol => one_of(Some(protocol), &PROTOCOLS, field.child("protocol"), errors),
+            protocol => validate_one_of(Some(protocol), &PROTOCOLS, field.child("protocol"), errors),
         }
     }
 }
 
-/// Two containers cannot have the same port of the node. Source: `AccumulateUniqueHostPorts`.
-fn host_ports_are_unique(containers: &[Container], field: Path<'_>, errors: &mut Errors) {
+/// Source: `AccumulateUniqueHostPorts`.
+fn validate_unique_host_ports(containers: &[Container], field: Path<'_>, errors: &mut Errors) {
     let mut seen = BTreeSet::new();
     for (index, container) in containers.iter().enumerate() {
         for (port_index, port) in container.ports.iter().flatten().enumerate() {
@@ -126,7 +125,7 @@ fn host_ports_are_unique(containers: &[Container], field: Path<'_>, errors: &mut
     }
 }
 
-/// On the network of the node a port is what it is. A template may leave the port of the host open.
+/// With `hostNetwork`, `hostPort` must equal `containerPort`. A template may leave it unset.
 /// Source: `validatePodHostNetworkDeps`.
 pub(super) fn validate_host_ports(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &mut Errors) {
     if spec.host_network != Some(true) {
@@ -146,8 +145,8 @@ pub(super) fn validate_host_ports(spec: &PodSpec, field: Path<'_>, is_pod: bool,
     }
 }
 
-/// What is checked of the containers of Pods and was never checked of templates.
-pub(in crate::registry) fn only_for_pods(spec: &PodSpec, errors: &mut Errors) {
+/// Container rules that apply to Pods but not to templates.
+pub(in crate::registry) fn validate_pod_only(spec: &PodSpec, errors: &mut Errors) {
     let field = Path::new("spec");
     let inits = spec.init_containers.as_deref().unwrap_or_default();
     for (name, containers) in [("containers", spec.containers.as_slice()), ("initContainers", inits)] {

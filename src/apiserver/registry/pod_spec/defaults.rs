@@ -1,35 +1,34 @@
-//! What a Pod spec has that leaves it out. Source: `pkg/apis/core/v1/defaults.go`.
+//! Defaulting of `PodSpec`. Source: `pkg/apis/core/v1/defaults.go`.
 
 use crate::registry::{probe, volume};
 use podlab_model::core::{Container, PodSpec};
 
-/// Fills in what was left out.
-pub(in crate::registry) fn default(spec: &mut PodSpec) {
-    let text = |value: &mut Option<String>, default: &str| {
+pub(in crate::registry) fn set_defaults(spec: &mut PodSpec) {
+    let set_if_empty = |value: &mut Option<String>, default: &str| {
         if value.as_ref().is_none_or(String::is_empty) {
             *value = Some(default.into());
         }
     };
-    text(&mut spec.restart_policy, "Always");
-    text(&mut spec.dns_policy, "ClusterFirst");
-    text(&mut spec.scheduler_name, "default-scheduler");
+    set_if_empty(&mut spec.restart_policy, "Always");
+    set_if_empty(&mut spec.dns_policy, "ClusterFirst");
+    set_if_empty(&mut spec.scheduler_name, "default-scheduler");
     spec.termination_grace_period_seconds.get_or_insert(30);
     spec.security_context.get_or_insert_default();
-    // The two names of one field follow each other (`conversion.go`, `Convert_core_PodSpec_To_v1_PodSpec`).
+    // `serviceAccount` is an alias of `serviceAccountName` (`conversion.go`, `Convert_core_PodSpec_To_v1_PodSpec`).
     if spec.service_account_name.as_ref().is_none_or(String::is_empty) {
         spec.service_account_name.clone_from(&spec.service_account);
     }
     spec.service_account.clone_from(&spec.service_account_name);
-    let on_host = spec.host_network == Some(true);
+    let host_network = spec.host_network == Some(true);
     for container in spec.containers.iter_mut().chain(spec.init_containers.iter_mut().flatten()) {
-        default_container(container, on_host);
+        default_container(container, host_network);
     }
     for volume in spec.volumes.iter_mut().flatten() {
-        volume::default(volume);
+        volume::set_defaults(volume);
     }
 }
 
-fn default_container(container: &mut Container, on_host: bool) {
+fn default_container(container: &mut Container, host_network: bool) {
     if container.image_pull_policy.as_ref().is_none_or(String::is_empty) {
         let policy = if is_latest(container.image.as_deref().unwrap_or_default()) { "Always" } else { "IfNotPresent" };
         container.image_pull_policy = Some(policy.into());
@@ -39,7 +38,7 @@ fn default_container(container: &mut Container, on_host: bool) {
     container.resources.get_or_insert_default();
     for port in container.ports.iter_mut().flatten() {
         port.protocol.get_or_insert_with(|| "TCP".into());
-        if on_host {
+        if host_network {
             port.host_port.get_or_insert(port.container_port);
         }
     }
@@ -48,7 +47,7 @@ fn default_container(container: &mut Container, on_host: bool) {
             field.api_version.get_or_insert_with(|| "v1".into());
         }
     }
-    probe::default_all(container);
+    probe::set_defaults(container);
 }
 
 /// Whether an image is named without a tag or digest, or with the tag `latest`.

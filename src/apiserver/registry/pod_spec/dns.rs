@@ -1,16 +1,15 @@
-//! How a Pod looks up names. Source: `validatePodDNSConfig`, `ValidateHostAliases`.
+//! Validation of `dnsConfig` and `hostAliases`. Source: `validatePodDNSConfig`, `ValidateHostAliases`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::PodSpec;
 use podlab_model::names;
 
-/// What the resolver of the C library takes. Source: `MaxDNSNameservers`, `MaxDNSSearchPaths`, `MaxDNSSearchListChars`.
+/// Limits of the libc resolver. Source: `MaxDNSNameservers`, `MaxDNSSearchPaths`, `MaxDNSSearchListChars`.
 const NAMESERVERS_MAX: usize = 3;
 const SEARCHES_MAX: usize = 32;
 const SEARCHES_LENGTH_MAX: usize = 2048;
 
-/// What is wrong with `dnsConfig`.
 pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let is_none = spec.dns_policy.as_deref() == Some("None");
     let Some(config) = &spec.dns_config else {
@@ -53,8 +52,7 @@ pub(super) fn validate_config(spec: &PodSpec, field: Path<'_>, errors: &mut Erro
     }
 }
 
-/// What is wrong with the lines that a Pod wants in its `/etc/hosts`.
-pub(super) fn validate_aliases(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
+pub(super) fn validate_host_aliases(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     for (index, alias) in spec.host_aliases.iter().flatten().enumerate() {
         let field = field.index(index);
         errors.all_invalid(field.child("ip"), &alias.ip, names::ip(&alias.ip));

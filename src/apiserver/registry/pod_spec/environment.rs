@@ -1,13 +1,13 @@
-//! Variables of containers and where their values come from. Source: `ValidateEnv`, `ValidateEnvFrom`.
+//! Validation of `env` and `envFrom`. Source: `ValidateEnv`, `ValidateEnvFrom`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{Container, EnvVarSource, ObjectFieldSelector, ResourceFieldSelector};
 use podlab_model::names;
 
-use super::one_of;
+use super::validate_one_of;
 
-/// What a variable may be told of its Pod. Source: `validEnvDownwardAPIFieldPathExpressions`.
+/// Allowed in `fieldRef`. Source: `validEnvDownwardAPIFieldPathExpressions`.
 const FIELDS: [&str; 9] = [
     "metadata.name",
     "metadata.namespace",
@@ -19,7 +19,7 @@ const FIELDS: [&str; 9] = [
     "status.podIP",
     "status.podIPs",
 ];
-/// What it may be told of its container. Source: `validContainerResourceFieldPathExpressions`.
+/// Allowed in `resourceFieldRef`. Source: `validContainerResourceFieldPathExpressions`.
 const RESOURCES: [&str; 6] = [
     "limits.cpu",
     "limits.ephemeral-storage",
@@ -30,7 +30,6 @@ const RESOURCES: [&str; 6] = [
 ];
 const TOO_MANY: &str = "may not have more than one field specified at a time";
 
-/// What is wrong with the variables of a container.
 pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Errors) {
     let list = field.child("env");
     for (index, variable) in container.env.iter().flatten().enumerate() {
@@ -41,8 +40,8 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
             errors.all_invalid(field.child("name"), &variable.name, names::env_var_name(&variable.name));
         }
         if let Some(source) = &variable.value_from {
-            let is_set = variable.value.as_ref().is_some_and(|value| !value.is_empty());
-            validate_source(source, is_set, field.child("valueFrom"), errors);
+            let has_value = variable.value.as_ref().is_some_and(|value| !value.is_empty());
+            validate_source(source, has_value, field.child("valueFrom"), errors);
         }
     }
     let list = field.child("envFrom");
@@ -69,12 +68,12 @@ pub(super) fn validate(container: &Container, field: Path<'_>, errors: &mut Erro
     }
 }
 
-fn validate_source(source: &EnvVarSource, is_set: bool, field: Path<'_>, errors: &mut Errors) {
+fn validate_source(source: &EnvVarSource, has_value: bool, field: Path<'_>, errors: &mut Errors) {
     if let Some(selector) = &source.field_ref {
-        validate_field(selector, &FIELDS, field.child("fieldRef"), errors);
+        validate_field_ref(selector, &FIELDS, field.child("fieldRef"), errors);
     }
     if let Some(selector) = &source.resource_field_ref {
-        validate_resource(selector, false, field.child("resourceFieldRef"), errors);
+        validate_resource_field_ref(selector, false, field.child("resourceFieldRef"), errors);
     }
     let keys = [
         ("configMapKeyRef", source.config_map_key_ref.as_ref().map(|one| (&one.name, &one.key))),
@@ -94,15 +93,15 @@ fn validate_source(source: &EnvVarSource, is_set: bool, field: Path<'_>, errors:
         let detail =
             "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`";
         errors.invalid(field, "", detail);
-    } else if is_set {
+    } else if has_value {
         errors.invalid(field, "", "may not be specified when `value` is not empty");
     } else if count > 1 {
         errors.invalid(field, "", TOO_MANY);
     }
 }
 
-/// What is wrong with a reference to a field of the Pod. Source: `validateObjectFieldSelector`.
-pub(in crate::registry) fn validate_field(
+/// Source: `validateObjectFieldSelector`.
+pub(in crate::registry) fn validate_field_ref(
     selector: &ObjectFieldSelector,
     allowed: &[&str],
     field: Path<'_>,
@@ -117,7 +116,7 @@ pub(in crate::registry) fn validate_field(
         Some(("metadata.annotations", key)) => errors.all_invalid(field, key, names::label_key(&key.to_lowercase())),
         Some(("metadata.labels", key)) => errors.all_invalid(field, key, names::label_key(key)),
         Some((path, _)) => errors.invalid(field, path, "does not support subscript"),
-        None if is_known(path) => one_of(Some(path), allowed, field.child("fieldPath"), errors),
+        None if is_downward_api_field(path) => validate_one_of(Some(path), allowed, field.child("fieldPath"), errors),
         None => {
             let detail = format!("error converting fieldPath: field label not supported: {path}");
             errors.invalid(field.child("fieldPath"), path, detail);
@@ -125,14 +124,14 @@ pub(in crate::registry) fn validate_field(
     }
 }
 
-/// Whether the API knows a label of Pods by that name. Source: `ConvertDownwardAPIFieldLabel`.
-fn is_known(path: &str) -> bool {
+/// Source: `ConvertDownwardAPIFieldLabel`.
+fn is_downward_api_field(path: &str) -> bool {
     const OTHERS: [&str; 4] = ["metadata.annotations", "metadata.labels", "spec.restartPolicy", "status.phase"];
     FIELDS.contains(&path) || OTHERS.contains(&path) || matches!(path, "spec.schedulerName" | "spec.hostNetwork")
 }
 
-/// What is wrong with a reference to what a container may use. Source: `validateContainerResourceFieldSelector`.
-pub(in crate::registry) fn validate_resource(
+/// Source: `validateContainerResourceFieldSelector`.
+pub(in crate::registry) fn validate_resource_field_ref(
     selector: &ResourceFieldSelector,
     is_volume: bool,
     field: Path<'_>,
@@ -145,6 +144,6 @@ pub(in crate::registry) fn validate_resource(
     } else if resource.is_empty() {
         errors.required(field.child("resource"), "");
     } else if !is_huge {
-        one_of(Some(resource), &RESOURCES, field.child("resource"), errors);
+        validate_one_of(Some(resource), &RESOURCES, field.child("resource"), errors);
     }
 }

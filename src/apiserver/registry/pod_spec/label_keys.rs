@@ -1,55 +1,55 @@
-//! Labels of a Pod's own that its rules about neighbours take over: `matchLabelKeys` and `mismatchLabelKeys`.
+//! `matchLabelKeys` and `mismatchLabelKeys` of Pod affinity terms and topology spread constraints.
 //!
 //! Source: `applyLabelKeysToLabelSelector`, `validateMatchLabelKeysAndMismatchLabelKeys`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{Affinity, PodAffinityTerm};
 use podlab_model::metav1::{LabelSelector, LabelSelectorRequirement};
 use podlab_model::{Meta, Pod, names};
 
-/// Writes the Pod's own values into the selectors that name only their keys.
+/// Adds the Pod's label values for the listed keys to the selectors.
 pub(in crate::registry) fn fill_in(pod: &mut Pod) {
     let labels = pod.metadata.label_map();
     let mut spreads = pod.spec.topology_spread_constraints.clone();
     for spread in spreads.iter_mut().flatten() {
-        require(spread.label_selector.as_mut(), spread.match_label_keys.as_deref(), "In", labels);
+        add_requirements(spread.label_selector.as_mut(), spread.match_label_keys.as_deref(), "In", labels);
     }
     let mut affinity = pod.spec.affinity.clone();
     for term in affinity.iter_mut().flat_map(terms) {
-        require(term.label_selector.as_mut(), term.match_label_keys.as_deref(), "In", labels);
-        require(term.label_selector.as_mut(), term.mismatch_label_keys.as_deref(), "NotIn", labels);
+        add_requirements(term.label_selector.as_mut(), term.match_label_keys.as_deref(), "In", labels);
+        add_requirements(term.label_selector.as_mut(), term.mismatch_label_keys.as_deref(), "NotIn", labels);
     }
-    // Pods of one template share their spec for as long as they say the same.
+    // Pods of one template share their spec; copy it only on a change.
     if spreads != pod.spec.topology_spread_constraints || affinity != pod.spec.affinity {
         let spec = pod.spec_mut();
         (spec.topology_spread_constraints, spec.affinity) = (spreads, affinity);
     }
 }
 
-/// What a Pod says of its neighbours, wished and demanded.
+/// All preferred and required terms of Pod affinity and anti-affinity.
 fn terms(affinity: &mut Affinity) -> impl Iterator<Item = &mut PodAffinityTerm> {
-    let near = affinity.pod_affinity.iter_mut().map(|one| {
+    let affinity_terms = affinity.pod_affinity.iter_mut().map(|one| {
         (
             &mut one.preferred_during_scheduling_ignored_during_execution,
             &mut one.required_during_scheduling_ignored_during_execution,
         )
     });
-    let away = affinity.pod_anti_affinity.iter_mut().map(|one| {
+    let anti_affinity_terms = affinity.pod_anti_affinity.iter_mut().map(|one| {
         (
             &mut one.preferred_during_scheduling_ignored_during_execution,
             &mut one.required_during_scheduling_ignored_during_execution,
         )
     });
-    near.chain(away).flat_map(|(wished, demanded)| {
-        let wished = wished.iter_mut().flatten().map(|wish| &mut wish.pod_affinity_term);
-        wished.chain(demanded.iter_mut().flatten())
+    affinity_terms.chain(anti_affinity_terms).flat_map(|(preferred, required)| {
+        let preferred = preferred.iter_mut().flatten().map(|weighted| &mut weighted.pod_affinity_term);
+        preferred.chain(required.iter_mut().flatten())
     })
 }
 
-fn require(
+fn add_requirements(
     selector: Option<&mut LabelSelector>,
     keys: Option<&[String]>,
     operator: &str,
@@ -65,7 +65,7 @@ fn require(
     }
 }
 
-/// What is wrong with the keys at `field`, whose selector has the Pod's values by now if it is a Pod's.
+/// For a Pod, `selector` already contains the requirements added by [`fill_in`].
 pub(super) fn validate(
     selector: Option<&LabelSelector>,
     matching: Option<&[String]>,
@@ -83,7 +83,7 @@ pub(super) fn validate(
             errors.all_invalid(field.child(part).index(index), key, names::label_key(key));
         }
     }
-    // The Pod's own value is one expression; a second one for its key was the user's.
+    // `fill_in` adds one expression per key, so a second one came from the user.
     let mut seen: BTreeSet<&str> =
         selector.iter().flat_map(|it| it.match_labels.iter().flatten()).map(|(key, _)| &**key).collect();
     for expression in selector.iter().flat_map(|it| it.match_expressions.iter().flatten()) {

@@ -1,5 +1,4 @@
-//! The spec of a Pod, alone or in a template: what it is by default, and what is wrong with it, in the order in which the API server
-//! finds it.
+//! Defaulting and validation of the `PodSpec` of Pods and templates. Errors are reported in upstream's order.
 //!
 //! Source: `pkg/apis/core/validation/validation.go`, `ValidatePodSpec`. Not modelled: Windows, AppArmor and resources of the whole Pod.
 
@@ -13,7 +12,7 @@ mod security_context;
 mod toleration;
 mod topology_spread;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::PodSpec;
 use podlab_model::names;
@@ -21,22 +20,21 @@ use podlab_model::names;
 use super::volume;
 
 pub(super) use affinity::validate_node_selector;
-pub(super) use container::only_for_pods;
-pub(super) use defaults::{default, is_latest};
+pub(super) use container::validate_pod_only;
+pub(super) use defaults::{is_latest, set_defaults};
 pub(super) use label_keys::fill_in as fill_in_label_keys;
 
 const RESTART_POLICIES: [&str; 3] = ["Always", "OnFailure", "Never"];
 const DNS_POLICIES: [&str; 4] = ["ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"];
 
-/// What is wrong with a spec at `field`, whosever it is.
 pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &mut Errors) {
     let volumes = volume::validate_all(spec.volumes.as_deref().unwrap_or_default(), field.child("volumes"), errors);
     container::validate_all(spec, field, &volumes, errors);
     container::validate_host_ports(spec, field, is_pod, errors);
-    one_of(spec.restart_policy.as_deref(), &RESTART_POLICIES, field.child("restartPolicy"), errors);
-    one_of(spec.dns_policy.as_deref(), &DNS_POLICIES, field.child("dnsPolicy"), errors);
+    validate_one_of(spec.restart_policy.as_deref(), &RESTART_POLICIES, field.child("restartPolicy"), errors);
+    validate_one_of(spec.dns_policy.as_deref(), &DNS_POLICIES, field.child("dnsPolicy"), errors);
     if let Some(selector) = &spec.node_selector {
-        super::metadata::labels(field.child("nodeSelector"), selector, errors);
+        super::metadata::validate_labels(field.child("nodeSelector"), selector, errors);
     }
     security_context::validate(spec, field.child("securityContext"), errors);
     if let Some(affinity) = &spec.affinity {
@@ -47,7 +45,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
     topology_spread::validate(spec, field.child("topologySpreadConstraints"), errors);
     validate_names(spec, field, errors);
     toleration::validate(spec.tolerations.as_deref().unwrap_or_default(), field.child("tolerations"), errors);
-    dns::validate_aliases(spec, field.child("hostAliases"), errors);
+    dns::validate_host_aliases(spec, field.child("hostAliases"), errors);
     for (name, value) in
         [("priorityClassName", &spec.priority_class_name), ("runtimeClassName", &spec.runtime_class_name)]
     {
@@ -56,7 +54,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, is_pod: bool, errors: &m
         }
     }
     let policies = ["PreemptLowerPriority", "Never"];
-    one_of(spec.preemption_policy.as_deref(), &policies, field.child("preemptionPolicy"), errors);
+    validate_one_of(spec.preemption_policy.as_deref(), &policies, field.child("preemptionPolicy"), errors);
 }
 
 fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
@@ -74,7 +72,7 @@ fn validate_gates(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-/// Names of other objects, the name of the Pod in its own eyes, and how long it may run.
+/// Validates `serviceAccountName`, `nodeName`, `activeDeadlineSeconds`, `hostname` and `subdomain`.
 fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     for (name, value) in [("serviceAccountName", &spec.service_account_name), ("nodeName", &spec.node_name)] {
         if let Some(value) = value.as_deref().filter(|value| !value.is_empty()) {
@@ -93,8 +91,12 @@ fn validate_names(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     }
 }
 
-/// Says so when a text is none of those that are allowed.
-pub(super) fn one_of(value: Option<&str>, allowed: &[&str], field: impl std::fmt::Display, errors: &mut Errors) {
+pub(super) fn validate_one_of(
+    value: Option<&str>,
+    allowed: &[&str],
+    field: impl std::fmt::Display,
+    errors: &mut Errors,
+) {
     if let Some(value) = value
         && !allowed.contains(&value)
     {
@@ -102,8 +104,7 @@ pub(super) fn one_of(value: Option<&str>, allowed: &[&str], field: impl std::fmt
     }
 }
 
-/// Says so when a number is no port.
-pub(super) fn port_number(port: i32, field: impl std::fmt::Display, errors: &mut Errors) {
+pub(super) fn validate_port_number(port: i32, field: impl std::fmt::Display, errors: &mut Errors) {
     for message in names::port_number(port.into()) {
         errors.invalid(&field, port, message);
     }

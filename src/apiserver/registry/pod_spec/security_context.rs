@@ -1,15 +1,14 @@
-//! As whom programs run, and with which powers. Source: `validatePodSpecSecurityContext`, `ValidateSecurityContext`.
+//! Validation of Pod and container security contexts. Source: `validatePodSpecSecurityContext`, `ValidateSecurityContext`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext};
 use podlab_model::names;
 
-use super::one_of;
+use super::validate_one_of;
 
 const PROFILES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
 
-/// What is wrong with the context of a whole Pod.
 pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let Some(context) = &spec.security_context else { return };
     for (name, id) in
@@ -26,30 +25,34 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         errors.invalid(field.child("shareProcessNamespace"), true, detail);
     }
     let changes = ["Always", "OnRootMismatch"];
-    one_of(context.fs_group_change_policy.as_deref(), &changes, field.child("fsGroupChangePolicy"), errors);
+    validate_one_of(context.fs_group_change_policy.as_deref(), &changes, field.child("fsGroupChangePolicy"), errors);
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     let policies = ["Merge", "Strict"];
-    one_of(context.supplemental_groups_policy.as_deref(), &policies, field.child("supplementalGroupsPolicy"), errors);
+    validate_one_of(
+        context.supplemental_groups_policy.as_deref(),
+        &policies,
+        field.child("supplementalGroupsPolicy"),
+        errors,
+    );
 }
 
-/// What is wrong with the context of one container.
 pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, errors: &mut Errors) {
     validate_id(context.run_as_user, field.child("runAsUser"), errors);
     validate_id(context.run_as_group, field.child("runAsGroup"), errors);
-    one_of(context.proc_mount.as_deref(), &["Default", "Unmasked"], field.child("procMount"), errors);
+    validate_one_of(context.proc_mount.as_deref(), &["Default", "Unmasked"], field.child("procMount"), errors);
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
     if context.allow_privilege_escalation != Some(false) {
         return;
     }
-    let shown = serde_json::to_value(context).unwrap_or_default();
+    let reported = serde_json::to_value(context).unwrap_or_default();
     if context.privileged == Some(true) {
         let detail = "cannot set `allowPrivilegeEscalation` to false and `privileged` to true";
-        errors.invalid(field, shown.clone(), detail);
+        errors.invalid(field, reported.clone(), detail);
     }
     let added = context.capabilities.as_ref().and_then(|all| all.add.as_deref()).unwrap_or_default();
     if added.iter().any(|one| one == "CAP_SYS_ADMIN") {
         let detail = "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN";
-        errors.invalid(field, shown, detail);
+        errors.invalid(field, reported, detail);
     }
 }
 
@@ -65,17 +68,17 @@ fn validate_seccomp(profile: Option<&SeccompProfile>, field: Path<'_>, errors: &
     let Some(profile) = profile else { return };
     match profile.type_.as_str() {
         "" => errors.required(field.child("type"), "type is required when seccompProfile is set"),
-        type_ => one_of(Some(type_), &PROFILES, field.child("type"), errors),
+        type_ => validate_one_of(Some(type_), &PROFILES, field.child("type"), errors),
     }
     let is_local = profile.type_ == "Localhost";
     let place = field.child("localhostProfile");
     match profile.localhost_profile.as_deref() {
         None if is_local => errors.required(place, "must be set when seccomp type is Localhost"),
         Some(_) if !is_local => {
-            let shown = serde_json::to_value(profile).unwrap_or_default();
-            errors.invalid(place, shown, "can only be set when seccomp type is Localhost");
+            let reported = serde_json::to_value(profile).unwrap_or_default();
+            errors.invalid(place, reported, "can only be set when seccomp type is Localhost");
         }
-        Some(path) => crate::registry::volume::descends(path, place, errors),
+        Some(path) => crate::registry::volume::validate_descending_path(path, place, errors),
         None => {}
     }
 }

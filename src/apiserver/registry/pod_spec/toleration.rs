@@ -1,15 +1,14 @@
-//! Which taints a Pod puts up with. Source: `ValidateTolerations`.
+//! Validation of tolerations. Source: `ValidateTolerations`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::core::Toleration;
 use podlab_model::names;
 
-use super::one_of;
+use super::validate_one_of;
 
 const EFFECTS: [&str; 3] = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
-/// What is wrong with tolerations at `field`.
 pub(in crate::registry) fn validate(tolerations: &[Toleration], field: Path<'_>, errors: &mut Errors) {
     for (index, toleration) in tolerations.iter().enumerate() {
         let field = field.index(index);
@@ -28,9 +27,9 @@ pub(in crate::registry) fn validate(tolerations: &[Toleration], field: Path<'_>,
         }
         match operator.as_str() {
             "Equal" | "" => {
-                let faults = names::label_value(&value);
-                if !faults.is_empty() {
-                    errors.invalid(field.child("operator"), value, faults.join(";"));
+                let messages = names::label_value(&value);
+                if !messages.is_empty() {
+                    errors.invalid(field.child("operator"), value, messages.join(";"));
                 }
             }
             "Exists" if value.is_empty() => {}
@@ -40,7 +39,7 @@ pub(in crate::registry) fn validate(tolerations: &[Toleration], field: Path<'_>,
             other => errors.unsupported(field.child("operator"), other, &["Equal", "Exists"]),
         }
         if !effect.is_empty() {
-            one_of(Some(&effect), &EFFECTS, field.child("effect"), errors);
+            validate_one_of(Some(&effect), &EFFECTS, field.child("effect"), errors);
         }
     }
 }

@@ -1,17 +1,16 @@
-//! How evenly Pods are to be spread. Source: `validateTopologySpreadConstraints`.
+//! Validation of topology spread constraints. Source: `validateTopologySpreadConstraints`.
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::label_selector;
 use podlab_model::core::{PodSpec, TopologySpreadConstraint};
 
-use super::{label_keys, one_of};
+use super::{label_keys, validate_one_of};
 
 const ACTIONS: [&str; 2] = ["DoNotSchedule", "ScheduleAnyway"];
 const POLICIES: [&str; 2] = ["Honor", "Ignore"];
 const NOT_POSITIVE: &str = "must be greater than zero";
 
-/// What is wrong with the constraints of a spec.
 pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let constraints = spec.topology_spread_constraints.as_deref().unwrap_or_default();
     for (index, constraint) in constraints.iter().enumerate() {
@@ -23,7 +22,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
             errors.required(field.child("topologyKey"), "can not be empty");
         }
         let action = constraint.when_unsatisfiable.as_str();
-        one_of(Some(action), &ACTIONS, field.child("whenUnsatisfiable"), errors);
+        validate_one_of(Some(action), &ACTIONS, field.child("whenUnsatisfiable"), errors);
         let kind = |one: &TopologySpreadConstraint| (one.topology_key.clone(), one.when_unsatisfiable.clone());
         if constraints[index + 1..].iter().any(|other| kind(other) == kind(constraint)) {
             let pair = format!("{{{}, {action}}}", constraint.topology_key);
@@ -38,8 +37,13 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
                 errors.invalid(field.child("minDomains"), domains, detail);
             }
         }
-        one_of(constraint.node_affinity_policy.as_deref(), &POLICIES, field.child("nodeAffinityPolicy"), errors);
-        one_of(constraint.node_taints_policy.as_deref(), &POLICIES, field.child("nodeTaintsPolicy"), errors);
+        validate_one_of(
+            constraint.node_affinity_policy.as_deref(),
+            &POLICIES,
+            field.child("nodeAffinityPolicy"),
+            errors,
+        );
+        validate_one_of(constraint.node_taints_policy.as_deref(), &POLICIES, field.child("nodeTaintsPolicy"), errors);
         let selector = constraint.label_selector.as_ref();
         label_keys::validate(selector, constraint.match_label_keys.as_deref(), None, field, errors);
         label_selector::validate(constraint.label_selector.as_ref(), field.child("labelSelector"), errors);

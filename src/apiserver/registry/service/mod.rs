@@ -5,7 +5,7 @@
 mod update;
 mod validation;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use podlab_engine::SimTime;
 use podlab_model::core::{LoadBalancerStatus, Service, ServiceSpec, ServiceStatus};
 use podlab_model::metav1::IntOrString;
@@ -13,24 +13,21 @@ use podlab_model::names;
 
 use super::Strategy;
 
-/// How long a client sticks to one Pod. Source: `DefaultClientIPServiceAffinitySeconds`.
-const AFFINITY_SECONDS: i32 = 10_800;
+/// Source: `DefaultClientIPServiceAffinitySeconds`.
+const DEFAULT_AFFINITY_SECONDS: i32 = 10_800;
 
-/// What kind of Service a spec asks for.
-pub(crate) trait Ports {
+/// Properties of a Service that depend on its type.
+pub(crate) trait ServiceSpecExt {
     /// `ClusterIP`, `NodePort`, `LoadBalancer` or `ExternalName`.
     fn kind(&self) -> &str;
-    /// Whether its ports are open on every node.
     fn needs_node_ports(&self) -> bool;
-    /// Whether its ports may be open on every node.
     fn may_have_node_ports(&self) -> bool;
-    /// Whether it is reached by an address of its own.
-    fn needs_address(&self) -> bool;
-    /// Whether a balancer has to ask each node if it has an endpoint, at a port of its own.
+    fn needs_cluster_ip(&self) -> bool;
+    /// Whether the Service needs a `healthCheckNodePort`.
     fn needs_health_check(&self) -> bool;
 }
 
-impl Ports for ServiceSpec {
+impl ServiceSpecExt for ServiceSpec {
     fn kind(&self) -> &str {
         self.type_.as_deref().unwrap_or("ClusterIP")
     }
@@ -44,7 +41,7 @@ impl Ports for ServiceSpec {
         matches!(self.kind(), "NodePort" | "LoadBalancer")
     }
 
-    fn needs_address(&self) -> bool {
+    fn needs_cluster_ip(&self) -> bool {
         self.kind() != "ExternalName" && self.cluster_ip.as_deref() != Some("None")
     }
 
@@ -54,9 +51,9 @@ impl Ports for ServiceSpec {
 }
 
 impl Strategy for Service {
-    const COMPARES_FIRST: bool = true;
+    const VALIDATES_UPDATE_FIRST: bool = true;
 
-    fn name_faults(name: &str) -> Vec<String> {
+    fn validate_name(name: &str) -> Vec<String> {
         // Relaxed since v1.36 (`RelaxedServiceNameValidation`).
         names::dns1123_label(name)
     }
@@ -67,7 +64,7 @@ impl Strategy for Service {
         spec.session_affinity.get_or_insert_with(|| "None".into());
         if spec.session_affinity.as_deref() == Some("ClientIP") {
             let config = spec.session_affinity_config.get_or_insert_default();
-            config.client_ip.get_or_insert_default().timeout_seconds.get_or_insert(AFFINITY_SECONDS);
+            config.client_ip.get_or_insert_default().timeout_seconds.get_or_insert(DEFAULT_AFFINITY_SECONDS);
         } else if spec.session_affinity.as_deref() == Some("None") {
             spec.session_affinity_config = None;
         }
@@ -79,7 +76,7 @@ impl Strategy for Service {
                 *target = IntOrString::Int(number);
             }
         }
-        if is_open(spec) {
+        if is_externally_accessible(spec) {
             spec.external_traffic_policy.get_or_insert_with(|| "Cluster".into());
         }
         if spec.kind() != "ExternalName" {
@@ -106,9 +103,9 @@ impl Strategy for Service {
         if old.kind() == "LoadBalancer" && new.kind() != "LoadBalancer" {
             self.status.get_or_insert_default().load_balancer = Some(LoadBalancerStatus::default());
         }
-        update::drop_what_the_type_has_not(new, old);
+        update::drop_type_dependent_fields(new, old);
         update::patch_allocated(new, old);
-        update::follow_address(new, old);
+        update::normalize_cluster_ips(new, old);
         default_families(new);
     }
 
@@ -126,8 +123,8 @@ impl Strategy for Service {
         let (Some(new), Some(old)) = (&self.spec, &old.spec) else { return };
         let before = old.cluster_ips.as_deref().unwrap_or_default();
         let now = new.cluster_ips.as_deref().unwrap_or_default();
-        let fixed = old.kind() != "ExternalName" && new.kind() != "ExternalName" && !before.is_empty();
-        if fixed && now.first() != before.first() {
+        let is_immutable = old.kind() != "ExternalName" && new.kind() != "ExternalName" && !before.is_empty();
+        if is_immutable && now.first() != before.first() {
             errors.invalid("spec.clusterIPs[0]", serde_json::json!(now), "may not change once set");
         }
         if [old, new].iter().all(|spec| spec.kind() == "LoadBalancer")
@@ -147,14 +144,14 @@ fn default_families(spec: &mut ServiceSpec) {
     if let Some(address) = spec.cluster_ip.clone().filter(|address| !address.is_empty()) {
         spec.cluster_ips.get_or_insert_with(|| vec![address]);
     }
-    // Nobody knows which addresses endpoints will have that people write themselves: a headless Service may have both families.
-    let takes_any =
+    // Manually managed endpoints can be of either family, so a headless Service without a selector defaults to dual-stack.
+    let is_headless_without_selector =
         spec.cluster_ip.as_deref() == Some("None") && spec.selector.as_ref().is_none_or(|one| one.is_empty());
     if spec.kind() != "ExternalName" {
-        let policy = spec
-            .ip_family_policy
-            .get_or_insert_with(|| if takes_any { "RequireDualStack".into() } else { "SingleStack".into() });
-        let has_both = takes_any && policy != "SingleStack";
+        let policy = spec.ip_family_policy.get_or_insert_with(|| {
+            if is_headless_without_selector { "RequireDualStack".into() } else { "SingleStack".into() }
+        });
+        let has_both = is_headless_without_selector && policy != "SingleStack";
         let families = spec.ip_families.get_or_insert_with(|| vec!["IPv4".into()]);
         if has_both && families.len() == 1 {
             families.push(if families[0] == "IPv4" { "IPv6".into() } else { "IPv4".into() });
@@ -162,8 +159,8 @@ fn default_families(spec: &mut ServiceSpec) {
     }
 }
 
-/// Whether it can be reached from outside. Source: `pkg/api/v1/service`, `ExternallyAccessible`.
-fn is_open(spec: &ServiceSpec) -> bool {
+/// Source: `pkg/api/v1/service`, `ExternallyAccessible`.
+fn is_externally_accessible(spec: &ServiceSpec) -> bool {
     matches!(spec.kind(), "NodePort" | "LoadBalancer")
         || (spec.kind() == "ClusterIP" && spec.external_ips.as_ref().is_some_and(|addresses| !addresses.is_empty()))
 }

@@ -1,13 +1,13 @@
-//! What an update of a Service keeps, drops and changes with something else.
+//! Normalization of Service updates: type-dependent fields and allocated values.
 
 use std::collections::BTreeSet;
 
 use podlab_model::core::{ServicePort, ServiceSpec};
 
-use super::{Ports, is_open};
+use super::{ServiceSpecExt, is_externally_accessible};
 
-/// What only the former type had goes, unless the client changed it. Source: `dropTypeDependentFields`.
-pub(super) fn drop_what_the_type_has_not(new: &mut ServiceSpec, old: &ServiceSpec) {
+/// Clears the fields that only the old type uses, unless the client changed them. Source: `dropTypeDependentFields`.
+pub(super) fn drop_type_dependent_fields(new: &mut ServiceSpec, old: &ServiceSpec) {
     if old.kind() != "ExternalName" && new.kind() == "ExternalName" {
         if new.cluster_ip == old.cluster_ip && new.cluster_ips == old.cluster_ips {
             (new.cluster_ip, new.cluster_ips) = (None, None);
@@ -24,7 +24,10 @@ pub(super) fn drop_what_the_type_has_not(new: &mut ServiceSpec, old: &ServiceSpe
             }
         }
     }
-    if is_open(old) && !is_open(new) && new.external_traffic_policy == old.external_traffic_policy {
+    if is_externally_accessible(old)
+        && !is_externally_accessible(new)
+        && new.external_traffic_policy == old.external_traffic_policy
+    {
         new.external_traffic_policy = None;
     }
     if old.needs_health_check() && !new.needs_health_check() && new.health_check_node_port == old.health_check_node_port
@@ -39,7 +42,7 @@ pub(super) fn drop_what_the_type_has_not(new: &mut ServiceSpec, old: &ServiceSpe
     }
 }
 
-/// A client that leaves out what was handed out keeps it. Source: `patchAllocatedValues`.
+/// Keeps allocated cluster IPs and node ports that the client omits. Source: `patchAllocatedValues`.
 pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
     if new.kind() != "ExternalName" && old.kind() != "ExternalName" {
         if new.cluster_ip.as_ref().is_none_or(String::is_empty) {
@@ -54,14 +57,14 @@ pub(super) fn patch_allocated(new: &mut ServiceSpec, old: &ServiceSpec) {
     }
     if new.needs_node_ports() && old.needs_node_ports() {
         for port in new.ports.iter_mut().flatten().filter(|port| port.node_port.unwrap_or(0) == 0) {
-            let alike = |one: &&ServicePort| one.port == port.port && one.protocol == port.protocol;
-            port.node_port = old.ports.iter().flatten().find(alike).and_then(|one| one.node_port);
+            let same_port = |one: &&ServicePort| one.port == port.port && one.protocol == port.protocol;
+            port.node_port = old.ports.iter().flatten().find(same_port).and_then(|one| one.node_port);
         }
     }
 }
 
-/// A client that knows one of the two names of the address changes the other with it. Source: `NormalizeClusterIPs`.
-pub(super) fn follow_address(new: &mut ServiceSpec, old: &ServiceSpec) {
+/// Updates `clusterIPs` if the client changed only `clusterIP`. Source: `NormalizeClusterIPs`.
+pub(super) fn normalize_cluster_ips(new: &mut ServiceSpec, old: &ServiceSpec) {
     let is_changed = new.cluster_ip != old.cluster_ip;
     if !is_changed || new.cluster_ips != old.cluster_ips {
         return;

@@ -1,4 +1,4 @@
-//! What is wrong with a Service, in the order in which the API server finds it.
+//! Validation of Services, in upstream's order.
 //!
 //! Source: `pkg/apis/core/validation/validation.go`, `ValidateService`.
 
@@ -6,26 +6,25 @@ use std::collections::BTreeSet;
 
 use serde_json::json;
 
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::field_path::Path;
 use crate::registry::internal_form;
 use crate::registry::metadata;
-use crate::registry::pod_spec::{one_of, port_number};
+use crate::registry::pod_spec::{validate_one_of, validate_port_number};
 use podlab_model::core::{ServicePort, ServiceSpec};
 use podlab_model::metav1::IntOrString;
 use podlab_model::names;
 
-use super::{Ports, is_open};
+use super::{ServiceSpecExt, is_externally_accessible};
 
 const ONLY_BALANCER: &str = "may only be used when `type` is 'LoadBalancer'";
 
-/// What is wrong with a whole spec.
 pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
-    // Addresses are handed out before anything else is looked at. Source: `initIPFamilyFields`.
-    let mut first = Errors::default();
-    validate_families(spec, &mut first);
-    if !first.is_empty() {
-        *errors = first;
+    // Upstream allocates IPs before it validates, so these errors hide all others. Source: `initIPFamilyFields`.
+    let mut family_errors = Errors::default();
+    validate_ip_families(spec, &mut family_errors);
+    if !family_errors.is_empty() {
+        *errors = family_errors;
         return;
     }
     let ports = spec.ports.as_deref().unwrap_or_default();
@@ -35,21 +34,20 @@ pub(super) fn validate(spec: &ServiceSpec, errors: &mut Errors) {
     validate_type(spec, errors);
     validate_ports(ports, errors);
     if let Some(selector) = &spec.selector {
-        metadata::labels("spec.selector", selector, errors);
+        metadata::validate_labels("spec.selector", selector, errors);
     }
-    one_of(spec.session_affinity.as_deref(), &["ClientIP", "None"], "spec.sessionAffinity", errors);
+    validate_one_of(spec.session_affinity.as_deref(), &["ClientIP", "None"], "spec.sessionAffinity", errors);
     validate_affinity(spec, errors);
     for (index, ip) in spec.external_ips.iter().flatten().enumerate() {
         errors.all_invalid(format_args!("spec.externalIPs[{index}]"), ip, names::endpoint_ip(ip));
     }
-    one_of(Some(spec.kind()), &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"], "spec.type", errors);
+    validate_one_of(Some(spec.kind()), &["ClusterIP", "ExternalName", "LoadBalancer", "NodePort"], "spec.type", errors);
     validate_node_ports(spec, errors);
-    ports_are_unique(ports, errors);
-    validate_balancer(spec, errors);
-    validate_traffic(spec, errors);
+    validate_unique_ports(ports, errors);
+    validate_load_balancer(spec, errors);
+    validate_traffic_policies(spec, errors);
 }
 
-/// What some types may not have.
 fn validate_type(spec: &ServiceSpec, errors: &mut Errors) {
     match spec.kind() {
         "LoadBalancer" | "NodePort" if spec.cluster_ip.as_deref() == Some("None") => {
@@ -90,10 +88,10 @@ fn validate_ports(ports: &[ServicePort], errors: &mut Errors) {
                 }
             }
         }
-        port_number(port.port, field.child("port"), errors);
-        one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], field.child("protocol"), errors);
+        validate_port_number(port.port, field.child("port"), errors);
+        validate_one_of(port.protocol.as_deref(), &["SCTP", "TCP", "UDP"], field.child("protocol"), errors);
         match &port.target_port {
-            Some(IntOrString::Int(number)) => port_number(*number, field.child("targetPort"), errors),
+            Some(IntOrString::Int(number)) => validate_port_number(*number, field.child("targetPort"), errors),
             Some(IntOrString::String(name)) => {
                 errors.all_invalid(field.child("targetPort"), name, names::port_name(name));
             }
@@ -122,24 +120,24 @@ fn validate_affinity(spec: &ServiceSpec, errors: &mut Errors) {
     }
 }
 
-/// The families of its addresses. Source: `validateServiceClusterIPsRelatedFields`.
-fn validate_families(spec: &ServiceSpec, errors: &mut Errors) {
+/// Source: `validateServiceClusterIPsRelatedFields`.
+fn validate_ip_families(spec: &ServiceSpec, errors: &mut Errors) {
     if spec.kind() == "ExternalName" {
         return;
     }
     let families = spec.ip_families.as_deref().unwrap_or_default();
     for (index, family) in families.iter().enumerate() {
         let field = format!("spec.ipFamilies[{index}]");
-        one_of(Some(family), &["IPv4", "IPv6"], &field, errors);
+        validate_one_of(Some(family), &["IPv4", "IPv6"], &field, errors);
         if families[..index].contains(family) {
             errors.duplicate(field, family.as_str());
         }
     }
     let policies = ["PreferDualStack", "RequireDualStack", "SingleStack"];
-    one_of(spec.ip_family_policy.as_deref(), &policies, "spec.ipFamilyPolicy", errors);
+    validate_one_of(spec.ip_family_policy.as_deref(), &policies, "spec.ipFamilyPolicy", errors);
 }
 
-/// A port of every node belongs to one port of one Service, and only to types that have any.
+/// Node ports must be unique, and are forbidden for `ClusterIP`.
 fn validate_node_ports(spec: &ServiceSpec, errors: &mut Errors) {
     let mut seen = BTreeSet::new();
     let all = spec.ports.iter().flatten().enumerate();
@@ -155,19 +153,21 @@ fn validate_node_ports(spec: &ServiceSpec, errors: &mut Errors) {
     }
 }
 
-/// No two ports of a Service are the same. Source: the end of `ValidateService`.
-fn ports_are_unique(ports: &[ServicePort], errors: &mut Errors) {
+/// Source: the end of `ValidateService`.
+fn validate_unique_ports(ports: &[ServicePort], errors: &mut Errors) {
     let mut seen = BTreeSet::new();
     for (index, port) in ports.iter().enumerate() {
         if !seen.insert((port.port, port.protocol.as_deref())) {
             let key = ServicePort { port: port.port, protocol: port.protocol.clone(), ..ServicePort::default() };
-            errors.duplicate_text(format_args!("spec.ports[{index}]"), &internal_form::text("ServicePort", &key));
+            errors.duplicate_preformatted(
+                format_args!("spec.ports[{index}]"),
+                &internal_form::to_json("ServicePort", &key),
+            );
         }
     }
 }
 
-/// What only a load balancer can use.
-fn validate_balancer(spec: &ServiceSpec, errors: &mut Errors) {
+fn validate_load_balancer(spec: &ServiceSpec, errors: &mut Errors) {
     let is_balancer = spec.kind() == "LoadBalancer";
     let ranges = spec.load_balancer_source_ranges.as_deref().unwrap_or_default();
     if !ranges.is_empty() && !is_balancer {
@@ -186,21 +186,21 @@ fn validate_balancer(spec: &ServiceSpec, errors: &mut Errors) {
     }
 }
 
-/// Which endpoints may answer. Source: `validateServiceExternalTrafficPolicy` and what follows it.
-fn validate_traffic(spec: &ServiceSpec, errors: &mut Errors) {
+/// Source: `validateServiceExternalTrafficPolicy` and what follows it.
+fn validate_traffic_policies(spec: &ServiceSpec, errors: &mut Errors) {
     let policies = ["Cluster", "Local"];
     match spec.external_traffic_policy.as_deref() {
-        Some(policy) if !is_open(spec) => {
+        Some(policy) if !is_externally_accessible(spec) => {
             let detail = "may only be set for externally-accessible services";
             errors.invalid("spec.externalTrafficPolicy", policy, detail);
         }
-        policy => one_of(policy, &policies, "spec.externalTrafficPolicy", errors),
+        policy => validate_one_of(policy, &policies, "spec.externalTrafficPolicy", errors),
     }
     if spec.health_check_node_port.is_some_and(|port| port != 0) && !spec.needs_health_check() {
         let detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
         errors.invalid("spec.healthCheckNodePort", json!(spec.health_check_node_port), detail);
     }
-    one_of(spec.internal_traffic_policy.as_deref(), &policies, "spec.internalTrafficPolicy", errors);
-    let wishes = ["PreferClose", "PreferSameZone", "PreferSameNode"];
-    one_of(spec.traffic_distribution.as_deref(), &wishes, "spec.trafficDistribution", errors);
+    validate_one_of(spec.internal_traffic_policy.as_deref(), &policies, "spec.internalTrafficPolicy", errors);
+    let distributions = ["PreferClose", "PreferSameZone", "PreferSameNode"];
+    validate_one_of(spec.traffic_distribution.as_deref(), &distributions, "spec.trafficDistribution", errors);
 }

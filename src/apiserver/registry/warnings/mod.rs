@@ -1,7 +1,7 @@
-//! What an answer warns of although the object is taken.
+//! API warnings for objects that are accepted.
 //!
 //! Source: the `WarningsOnCreate` and `WarningsOnUpdate` of `pkg/registry/*/strategy.go`. **Not modelled:** warnings about
-//! addresses in unusual forms, about declared volumes of times long past, and about paths in volumes that overlap.
+//! non-canonical IP addresses, most deprecated volume types, and overlapping paths in volumes.
 
 mod pod;
 
@@ -13,51 +13,51 @@ use podlab_model::{Meta, Object, names};
 
 /// The warnings about a new object, or (with `old`) about a change.
 #[must_use]
-pub(crate) fn about(object: &Object, old: Option<&Object>) -> Vec<Arc<str>> {
-    let mut all = Vec::new();
+pub(crate) fn for_object(object: &Object, old: Option<&Object>) -> Vec<Arc<str>> {
+    let mut warnings = Vec::new();
     if old.is_none() {
-        name(object, &mut all);
+        warn_name(object, &mut warnings);
     }
-    // A template that has not changed is not spoken of again.
+    // Template warnings are repeated only when the generation changes.
     let is_unchanged = old.is_some_and(|old| old.meta().generation == object.meta().generation);
     match object {
-        Object::Pod(pod) => pod::about("", &pod.metadata, &pod.spec, &mut all),
-        Object::Service(one) => service(one, &mut all),
-        Object::PersistentVolume(one) => volume(one, &mut all),
-        Object::Ingress(one) if old.is_none() => ingress(&one.metadata, &mut all),
+        Object::Pod(pod) => pod::collect("", &pod.metadata, &pod.spec, &mut warnings),
+        Object::Service(one) => warn_service(one, &mut warnings),
+        Object::PersistentVolume(one) => warn_volume(one, &mut warnings),
+        Object::Ingress(one) if old.is_none() => warn_ingress(&one.metadata, &mut warnings),
         _ if is_unchanged => {}
         _ => {
-            if let Some((path, template)) = template(object) {
+            if let Some((path, template)) = pod_template(object) {
                 static NO_METADATA: std::sync::LazyLock<ObjectMeta> = std::sync::LazyLock::new(ObjectMeta::default);
                 let meta = template.metadata.as_ref().unwrap_or(&NO_METADATA);
                 if let Some(spec) = &template.spec {
-                    pod::about(path, meta, spec, &mut all);
+                    pod::collect(path, meta, spec, &mut warnings);
                 }
             }
         }
     }
-    all.into_iter().map(Into::into).collect()
+    warnings.into_iter().map(Into::into).collect()
 }
 
-/// The template of a workload, and where it stands.
-fn template(object: &Object) -> Option<(&'static str, &PodTemplateSpec)> {
-    const PLACE: &str = "spec.template";
+/// The field path and the Pod template of a workload.
+fn pod_template(object: &Object) -> Option<(&'static str, &PodTemplateSpec)> {
+    const PATH: &str = "spec.template";
     Some(match object {
-        Object::ReplicationController(one) => (PLACE, one.spec.as_ref()?.template.as_ref()?),
-        Object::ReplicaSet(one) => (PLACE, one.spec.as_ref()?.template.as_ref()?),
-        Object::Deployment(one) => (PLACE, &one.spec.as_ref()?.template),
-        Object::DaemonSet(one) => (PLACE, &one.spec.as_ref()?.template),
-        Object::StatefulSet(one) => (PLACE, &one.spec.as_ref()?.template),
-        Object::Job(one) => (PLACE, &one.spec.as_ref()?.template),
+        Object::ReplicationController(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
+        Object::ReplicaSet(one) => (PATH, one.spec.as_ref()?.template.as_ref()?),
+        Object::Deployment(one) => (PATH, &one.spec.as_ref()?.template),
+        Object::DaemonSet(one) => (PATH, &one.spec.as_ref()?.template),
+        Object::StatefulSet(one) => (PATH, &one.spec.as_ref()?.template),
+        Object::Job(one) => (PATH, &one.spec.as_ref()?.template),
         Object::CronJob(one) => ("spec.jobTemplate.spec.template", &one.spec.job_template.spec.as_ref()?.template),
         Object::PodTemplate(one) => ("template", one.template.as_ref()?),
         _ => return None,
     })
 }
 
-/// Names that become host names should be labels of DNS.
-fn name(object: &Object, all: &mut Vec<String>) {
-    let what = match object {
+/// Names that become host names should be DNS labels.
+fn warn_name(object: &Object, warnings: &mut Vec<String>) {
+    let usage = match object {
         Object::Pod(_) => "this is used in the Pod's hostname",
         Object::Deployment(_)
         | Object::ReplicaSet(_)
@@ -66,17 +66,17 @@ fn name(object: &Object, all: &mut Vec<String>) {
         | Object::CronJob(_) => "this is used in Pod names and hostnames",
         _ => return,
     };
-    let faults = names::dns1123_label(object.name());
-    if !faults.is_empty() {
-        let faults = faults.join(" ");
-        all.push(format!(
-            "metadata.name: {what}, which can result in surprising behavior; a DNS label is recommended: [{faults}]"
+    let messages = names::dns1123_label(object.name());
+    if !messages.is_empty() {
+        let messages = messages.join(" ");
+        warnings.push(format!(
+            "metadata.name: {usage}, which can result in surprising behavior; a DNS label is recommended: [{messages}]"
         ));
     }
 }
 
 /// Source: `pkg/api/service/warnings.go`.
-fn service(service: &Service, all: &mut Vec<String>) {
+fn warn_service(service: &Service, warnings: &mut Vec<String>) {
     let Some(spec) = &service.spec else { return };
     let has = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
     let has_external_ips = spec.external_ips.as_ref().is_some_and(|ips| !ips.is_empty());
@@ -90,27 +90,27 @@ fn service(service: &Service, all: &mut Vec<String>) {
             (affinity != "None", "spec.SessionAffinity"),
         ];
         let ignored = ignored.iter().filter(|(is_set, _)| *is_set);
-        all.extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
+        warnings.extend(ignored.map(|(_, field)| format!("{field} is ignored for headless services")));
     }
     if has_external_ips && !is_headless && !is_external {
-        all.push("spec.externalIPs is deprecated and may no longer be implemented in some clusters".into());
+        warnings.push("spec.externalIPs is deprecated and may no longer be implemented in some clusters".into());
     }
     if is_external && has_external_ips {
-        all.push("spec.externalIPs is ignored when spec.type is \"ExternalName\"".into());
+        warnings.push("spec.externalIPs is ignored when spec.type is \"ExternalName\"".into());
     }
     if !is_external && has(&spec.external_name) {
-        all.push("spec.externalName is ignored when spec.type is not \"ExternalName\"".into());
+        warnings.push("spec.externalName is ignored when spec.type is not \"ExternalName\"".into());
     }
     if spec.traffic_distribution.as_deref() == Some("PreferClose") {
-        all.push("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"".into());
+        warnings.push("spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"".into());
     }
 }
 
 /// Source: `pkg/api/persistentvolume/util.go`.
-fn volume(volume: &PersistentVolume, all: &mut Vec<String>) {
+fn warn_volume(volume: &PersistentVolume, warnings: &mut Vec<String>) {
     let policy = volume.spec.as_ref().and_then(|spec| spec.persistent_volume_reclaim_policy.as_deref());
     if policy == Some("Recycle") {
-        all.push(
+        warnings.push(
             "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is \
              to use dynamic provisioning."
                 .into(),
@@ -118,10 +118,10 @@ fn volume(volume: &PersistentVolume, all: &mut Vec<String>) {
     }
 }
 
-fn ingress(meta: &ObjectMeta, all: &mut Vec<String>) {
+fn warn_ingress(meta: &ObjectMeta, warnings: &mut Vec<String>) {
     const CLASS: &str = "kubernetes.io/ingress.class";
     if meta.annotation(CLASS).is_some() {
-        all.push(format!("annotation \"{CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"));
+        warnings.push(format!("annotation \"{CLASS}\" is deprecated, please use 'spec.ingressClassName' instead"));
     }
 }
 

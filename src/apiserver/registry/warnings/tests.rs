@@ -1,10 +1,10 @@
-//! What is warned of, in the words of a real cluster.
+//! Tests that warnings match the text of a real cluster.
 
 use std::sync::Arc;
 
 use serde_json::json;
 
-use super::about;
+use super::for_object;
 use podlab_model::apps::Deployment;
 use podlab_model::{Object, Pod};
 
@@ -19,29 +19,29 @@ fn pods_are_warned_about_what_is_odd_but_allowed() {
             "ports": [{"containerPort": 80, "protocol": "TCP"}, {"containerPort": 80, "protocol": "TCP"}],
             "resources": {"limits": {"memory": "100m"}}}]}))
     .unwrap();
-    let told: Vec<_> = about(&Object::from(pod), None).iter().map(ToString::to_string).collect();
-    assert_eq!(told.len(), 5);
+    let warnings: Vec<_> = for_object(&Object::from(pod), None).iter().map(ToString::to_string).collect();
+    assert_eq!(warnings.len(), 5);
     assert!(
-        told[0]
+        warnings[0]
             .starts_with("metadata.name: this is used in the Pod's hostname, which can result in surprising behavior")
     );
     assert_eq!(
-        told[1],
+        warnings[1],
         "spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use \"kubernetes.io/os\" instead"
     );
     assert_eq!(
-        told[2],
+        warnings[2],
         "spec.containers[0].resources.limits[memory]: fractional byte value \"100m\" is invalid, must be an integer"
     );
     assert_eq!(
-        told[3],
+        warnings[3],
         "spec.containers[0].env[1]: hides previous definition of \"A\", which may be dropped when using apply"
     );
-    assert_eq!(told[4], "spec.containers[0].ports[1]: duplicate port definition with spec.containers[0].ports[0]");
+    assert_eq!(warnings[4], "spec.containers[0].ports[1]: duplicate port definition with spec.containers[0].ports[0]");
 }
 
 #[test]
-fn a_template_is_spoken_of_when_it_changes() {
+fn template_warnings_repeat_only_on_change() {
     let mut deployment: Deployment = podlab_model::from_value(json!({
         "metadata": {"name": "web", "generation": 1},
         "spec": {"selector": {}, "template": {"spec": {"containers": [], "topologySpreadConstraints": [
@@ -50,8 +50,8 @@ fn a_template_is_spoken_of_when_it_changes() {
     let old = Object::from(deployment.clone());
     let warning: Arc<str> =
         "spec.template.spec.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod".into();
-    assert_eq!(about(&old, None), [Arc::clone(&warning)]);
-    assert!(about(&old, Some(&old)).is_empty());
+    assert_eq!(for_object(&old, None), [Arc::clone(&warning)]);
+    assert!(for_object(&old, Some(&old)).is_empty());
     deployment.metadata.generation = Some(2);
-    assert_eq!(about(&Object::from(deployment), Some(&old)), [warning]);
+    assert_eq!(for_object(&Object::from(deployment), Some(&old)), [warning]);
 }

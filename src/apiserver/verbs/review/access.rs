@@ -1,9 +1,9 @@
-//! SubjectAccessReview and its kin: may this user do this?
+//! SubjectAccessReview, SelfSubjectAccessReview and LocalSubjectAccessReview.
 
 use std::sync::Arc;
 
 use crate::authorization::{Attributes, Decision};
-use crate::field::Errors;
+use crate::field_errors::Errors;
 use crate::request::User;
 use crate::status::Status;
 use podlab_model::authorization::{
@@ -11,61 +11,60 @@ use podlab_model::authorization::{
     SubjectAccessReviewSpec, SubjectAccessReviewStatus,
 };
 
-use super::Desk;
+use super::ReviewCtx;
 
 const ONE_OF: &str = "exactly one of nonResourceAttributes or resourceAttributes must be specified";
 
-/// About the user who asks.
-pub(super) fn own(review: &mut SelfSubjectAccessReview, desk: &Desk<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_self(review: &mut SelfSubjectAccessReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
     let spec = &review.spec;
-    let what = (spec.resource_attributes.as_ref(), spec.non_resource_attributes.as_ref());
+    let action = (spec.resource_attributes.as_ref(), spec.non_resource_attributes.as_ref());
     let mut errors = Errors::default();
-    check_what(what, &mut errors);
-    refuse(errors, "SelfSubjectAccessReview")?;
-    review.status = Some(ask(&desk.request.user, what, desk));
+    validate_action(action, &mut errors);
+    into_result(errors, "SelfSubjectAccessReview")?;
+    review.status = Some(evaluate(&ctx.request.user, action, ctx));
     Ok(())
 }
 
-/// About any user.
-pub(super) fn of(
+/// Reviews the access of the user named in `spec`.
+pub(super) fn review_subject(
     spec: &SubjectAccessReviewSpec,
     kind: &str,
-    desk: &Desk<'_>,
+    ctx: &ReviewCtx<'_>,
 ) -> Result<SubjectAccessReviewStatus, Box<Status>> {
-    let what = (spec.resource_attributes.as_ref(), spec.non_resource_attributes.as_ref());
+    let action = (spec.resource_attributes.as_ref(), spec.non_resource_attributes.as_ref());
     let mut errors = Errors::default();
-    check_what(what, &mut errors);
+    validate_action(action, &mut errors);
     let name = spec.user.as_deref().unwrap_or_default();
     if name.is_empty() && spec.groups.as_ref().is_none_or(Vec::is_empty) {
         errors.invalid("spec.user", name, "at least one of user or group must be specified");
     }
-    refuse(errors, kind)?;
+    into_result(errors, kind)?;
     let texts = |texts: &Vec<String>| texts.iter().map(|text| Arc::from(text.as_str())).collect();
     let extra = spec.extra.iter().flatten().map(|(key, values)| (key.as_str().into(), texts(values))).collect();
     let groups = spec.groups.as_ref().map(texts).unwrap_or_default();
     let user = User { name: name.into(), groups, uid: spec.uid.as_deref().unwrap_or_default().into(), extra };
-    Ok(ask(&user, what, desk))
+    Ok(evaluate(&user, action, ctx))
 }
 
-/// About any user in the namespace of the request.
-pub(super) fn local(review: &mut LocalSubjectAccessReview, desk: &Desk<'_>) -> Result<(), Box<Status>> {
-    let namespace = &desk.request.namespace;
-    let given = review.spec.resource_attributes.as_ref().and_then(|asked| asked.namespace.as_deref());
+/// Like `review_subject`, restricted to the request's namespace.
+pub(super) fn review_local(review: &mut LocalSubjectAccessReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
+    let namespace = &ctx.request.namespace;
+    let given = review.spec.resource_attributes.as_ref().and_then(|attrs| attrs.namespace.as_deref());
     if given != Some(namespace) {
         let message = format!("spec.resourceAttributes.namespace must match namespace: {namespace}");
         return Err(Box::new(Status::bad_request(message)));
     }
-    review.status = Some(of(&review.spec, "LocalSubjectAccessReview", desk)?);
+    review.status = Some(review_subject(&review.spec, "LocalSubjectAccessReview", ctx)?);
     Ok(())
 }
 
-type What<'a> = (Option<&'a ResourceAttributes>, Option<&'a NonResourceAttributes>);
+type Action<'a> = (Option<&'a ResourceAttributes>, Option<&'a NonResourceAttributes>);
 
-fn check_what(what: What<'_>, errors: &mut Errors) {
-    match what {
+fn validate_action(action: Action<'_>, errors: &mut Errors) {
+    match action {
         (Some(_), Some(_)) => errors.invalid(
             "spec.nonResourceAttributes",
-            serde_json::json!(what.1),
+            serde_json::json!(action.1),
             "cannot be specified in combination with resourceAttributes",
         ),
         (None, None) => errors.invalid("spec.resourceAttributes", serde_json::Value::Null, ONE_OF),
@@ -73,7 +72,7 @@ fn check_what(what: What<'_>, errors: &mut Errors) {
     }
 }
 
-fn refuse(errors: Errors, kind: &str) -> Result<(), Box<Status>> {
+fn into_result(errors: Errors, kind: &str) -> Result<(), Box<Status>> {
     if errors.is_empty() {
         Ok(())
     } else {
@@ -81,13 +80,13 @@ fn refuse(errors: Errors, kind: &str) -> Result<(), Box<Status>> {
     }
 }
 
-fn ask(user: &User, what: What<'_>, desk: &Desk<'_>) -> SubjectAccessReviewStatus {
-    let attributes = match what {
-        (Some(asked), _) => of_resource(user, asked),
-        (None, Some(asked)) => Attributes::path(user, text(&asked.verb), text(&asked.path)),
+fn evaluate(user: &User, action: Action<'_>, ctx: &ReviewCtx<'_>) -> SubjectAccessReviewStatus {
+    let attributes = match action {
+        (Some(attrs), _) => resource_attributes(user, attrs),
+        (None, Some(attrs)) => Attributes::path(user, or_empty(&attrs.verb), or_empty(&attrs.path)),
         (None, None) => Attributes::path(user, "", "/"),
     };
-    let (decision, reason) = desk.authorizer.decide(&attributes, desk.store);
+    let (decision, reason) = ctx.authorizer.decide(&attributes, ctx.store);
     SubjectAccessReviewStatus {
         allowed: decision == Decision::Allow,
         reason: Some(reason).filter(|reason| !reason.is_empty()),
@@ -95,16 +94,22 @@ fn ask(user: &User, what: What<'_>, desk: &Desk<'_>) -> SubjectAccessReviewStatu
     }
 }
 
-fn of_resource<'a>(user: &'a User, asked: &'a ResourceAttributes) -> Attributes<'a> {
-    let fields = asked.field_selector.as_ref().map_or("", |selector| text(&selector.raw_selector));
+fn resource_attributes<'a>(user: &'a User, attrs: &'a ResourceAttributes) -> Attributes<'a> {
+    let fields = attrs.field_selector.as_ref().map_or("", |selector| or_empty(&selector.raw_selector));
     Attributes {
-        subresource: text(&asked.subresource),
-        namespace: text(&asked.namespace),
+        subresource: or_empty(&attrs.subresource),
+        namespace: or_empty(&attrs.namespace),
         fields,
-        ..Attributes::resource(user, text(&asked.verb), text(&asked.group), text(&asked.resource), text(&asked.name))
+        ..Attributes::resource(
+            user,
+            or_empty(&attrs.verb),
+            or_empty(&attrs.group),
+            or_empty(&attrs.resource),
+            or_empty(&attrs.name),
+        )
     }
 }
 
-fn text(text: &Option<String>) -> &str {
+fn or_empty(text: &Option<String>) -> &str {
     text.as_deref().unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! Reviews: questions to the server about users and rights, asked by creating an object that is never stored.
+//! The authentication and authorisation review APIs, whose objects are created but never stored.
 //!
 //! Source: `pkg/registry/authorization/*/rest.go`, `pkg/registry/authentication/*/storage.go`.
 
@@ -18,8 +18,7 @@ use podlab_engine::SimTime;
 use podlab_etcd::Store;
 use podlab_model::Object;
 
-/// What a question is answered from.
-pub(crate) struct Desk<'a> {
+pub(crate) struct ReviewCtx<'a> {
     pub(crate) request: &'a Request,
     pub(crate) authorizer: &'a Authorizer,
     pub(crate) tokens: &'a Tokens,
@@ -27,26 +26,26 @@ pub(crate) struct Desk<'a> {
     pub(crate) now: SimTime,
 }
 
-/// Answers a question.
+/// Returns the submitted review with its status filled in.
 ///
 /// # Errors
-/// 400 and 422 for questions that make no sense, 405 for other verbs than create.
-pub(crate) fn answer(desk: &Desk<'_>, warnings: &mut Vec<Arc<str>>) -> Result<Payload, Box<Status>> {
-    if desk.request.verb != Verb::Create {
+/// 400 or 422 for an invalid review, 405 for any verb but create.
+pub(crate) fn handle(ctx: &ReviewCtx<'_>, warnings: &mut Vec<Arc<str>>) -> Result<Payload, Box<Status>> {
+    if ctx.request.verb != Verb::Create {
         let message = "the server does not allow this method on the requested resource";
         return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
     }
-    let mut object = decode::object(desk.request, warnings)?;
+    let mut object = decode::object(ctx.request, warnings)?;
     match &mut object {
-        Object::SelfSubjectReview(review) => user::own(Arc::make_mut(review), desk),
-        Object::TokenReview(review) => user::of_token(Arc::make_mut(review), desk)?,
-        Object::SelfSubjectAccessReview(review) => access::own(Arc::make_mut(review), desk)?,
+        Object::SelfSubjectReview(review) => user::review_self(Arc::make_mut(review), ctx),
+        Object::TokenReview(review) => user::review_token(Arc::make_mut(review), ctx)?,
+        Object::SelfSubjectAccessReview(review) => access::review_self(Arc::make_mut(review), ctx)?,
         Object::SubjectAccessReview(review) => {
             let review = Arc::make_mut(review);
-            review.status = Some(access::of(&review.spec, "SubjectAccessReview", desk)?);
+            review.status = Some(access::review_subject(&review.spec, "SubjectAccessReview", ctx)?);
         }
-        Object::LocalSubjectAccessReview(review) => access::local(Arc::make_mut(review), desk)?,
-        Object::SelfSubjectRulesReview(review) => rules::own(Arc::make_mut(review), desk)?,
+        Object::LocalSubjectAccessReview(review) => access::review_local(Arc::make_mut(review), ctx)?,
+        Object::SelfSubjectRulesReview(review) => rules::review_self(Arc::make_mut(review), ctx)?,
         _ => {}
     }
     Ok(Payload::Object(object))

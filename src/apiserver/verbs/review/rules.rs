@@ -1,19 +1,19 @@
-//! SelfSubjectRulesReview: everything that the user who asks may do in a namespace.
+//! SelfSubjectRulesReview: lists the requesting user's permissions in a namespace.
 
 use crate::authorization::node;
 use crate::status::Status;
 use podlab_model::authorization::{NonResourceRule, ResourceRule, SelfSubjectRulesReview, SubjectRulesReviewStatus};
 
-use super::Desk;
+use super::ReviewCtx;
 
-pub(super) fn own(review: &mut SelfSubjectRulesReview, desk: &Desk<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_self(review: &mut SelfSubjectRulesReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
     let namespace = review.spec.namespace.as_deref().unwrap_or_default();
     if namespace.is_empty() {
         return Err(Box::new(Status::bad_request("no namespace on request")));
     }
     let mut status = SubjectRulesReviewStatus::default();
-    let mut faults = Vec::new();
-    if desk.authorizer.allows_all() {
+    let mut errors = Vec::new();
+    if ctx.authorizer.allows_all() {
         let all = || Some(vec!["*".to_owned()]);
         let verbs = vec!["*".to_owned()];
         let rule =
@@ -21,15 +21,15 @@ pub(super) fn own(review: &mut SelfSubjectRulesReview, desk: &Desk<'_>) -> Resul
         status.resource_rules.push(rule);
         status.non_resource_rules.push(NonResourceRule { non_resource_urls: all(), verbs });
     }
-    if node::name_of(&desk.request.user).is_some() {
+    if node::node_identity(&ctx.request.user).is_some() {
         status.incomplete = true;
-        faults.push("node authorizer does not support user rule resolution".to_owned());
+        errors.push("node authorizer does not support user rule resolution".to_owned());
     }
-    if desk.authorizer.has_roles() {
-        let index = desk.authorizer.index(desk.store);
-        let (rules, missing) = index.rules_for(&desk.request.user, namespace);
+    if ctx.authorizer.has_rbac() {
+        let index = ctx.authorizer.index(ctx.store);
+        let (rules, missing) = index.rules_for(&ctx.request.user, namespace);
         status.incomplete |= !missing.is_empty();
-        faults.extend(missing);
+        errors.extend(missing);
         for rule in rules {
             if rule.resources.as_ref().is_some_and(|resources| !resources.is_empty()) {
                 status.resource_rules.push(ResourceRule {
@@ -45,7 +45,7 @@ pub(super) fn own(review: &mut SelfSubjectRulesReview, desk: &Desk<'_>) -> Resul
             }
         }
     }
-    status.evaluation_error = Some(faults.join(", ")).filter(|text| !text.is_empty());
+    status.evaluation_error = Some(errors.join(", ")).filter(|text| !text.is_empty());
     review.status = Some(status);
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! SelfSubjectReview and TokenReview: who is this?
+//! SelfSubjectReview and TokenReview, which identify the requester and the user of a token.
 
 use crate::authentication::ISSUER;
 use crate::request::User;
@@ -8,33 +8,33 @@ use podlab_model::authentication::{
 };
 use podlab_model::time;
 
-use super::Desk;
+use super::ReviewCtx;
 
-pub(super) fn own(review: &mut SelfSubjectReview, desk: &Desk<'_>) {
-    review.metadata.creation_timestamp = Some(time::time(desk.now));
-    review.status = Some(SelfSubjectReviewStatus { user_info: Some(info(&desk.request.user)) });
+pub(super) fn review_self(review: &mut SelfSubjectReview, ctx: &ReviewCtx<'_>) {
+    review.metadata.creation_timestamp = Some(time::time(ctx.now));
+    review.status = Some(SelfSubjectReviewStatus { user_info: Some(user_info(&ctx.request.user)) });
 }
 
-pub(super) fn of_token(review: &mut TokenReview, desk: &Desk<'_>) -> Result<(), Box<Status>> {
+pub(super) fn review_token(review: &mut TokenReview, ctx: &ReviewCtx<'_>) -> Result<(), Box<Status>> {
     if review.spec.token.is_empty() {
         return Err(Box::new(Status::bad_request("token is required for TokenReview in authentication")));
     }
     let wanted = review.spec.audiences.clone().filter(|audiences| !audiences.is_empty());
     let wanted = wanted.unwrap_or_else(|| vec![ISSUER.to_owned()]);
-    let status = match desk.tokens.user_of(&review.spec.token, &wanted, desk.store, desk.now) {
+    let status = match ctx.tokens.authenticate(&review.spec.token, &wanted, ctx.store, ctx.now) {
         Ok((user, audiences)) => TokenReviewStatus {
             authenticated: Some(true),
-            user: Some(info(&user)),
+            user: Some(user_info(&user)),
             audiences: Some(audiences),
             error: None,
         },
-        Err(fault) => TokenReviewStatus { error: Some(fault), ..TokenReviewStatus::default() },
+        Err(message) => TokenReviewStatus { error: Some(message), ..TokenReviewStatus::default() },
     };
     review.status = Some(status);
     Ok(())
 }
 
-fn info(user: &User) -> UserInfo {
+fn user_info(user: &User) -> UserInfo {
     let extra: std::collections::BTreeMap<_, _> = user
         .extra
         .iter()

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::metrics::{Measured, PodMetrics};
+use podlab_model::metrics::{PodMetrics, SampleWindow};
 use podlab_model::{Meta, Pod, PodPhase, Quantity, time};
 
 use super::ratio::{Ratio, Tolerances};
@@ -21,7 +21,7 @@ const INITIAL_READINESS: SimDuration = SimDuration::from_secs(30);
 pub struct Sample {
     /// In thousandths of the unit.
     pub value: i64,
-    pub measured: Measured,
+    pub measured: SampleWindow,
 }
 
 /// Samples by the name of the Pod.
@@ -69,7 +69,7 @@ pub fn samples(metrics: &[PodMetrics], resource: &str, container: &str) -> Sampl
         Some(pod.containers.get(container)?.amount(resource)?.milli_value())
     };
     let sample = |pod: &PodMetrics| {
-        Some((pod.metadata.name().to_owned(), Sample { value: value(pod)?, measured: pod.measured }))
+        Some((pod.metadata.name().to_owned(), Sample { value: value(pod)?, measured: pod.sample_window }))
     };
     metrics.iter().filter_map(sample).collect()
 }
@@ -179,7 +179,7 @@ impl Calculation<'_> {
             let is_close = self.tolerances.include(ratio);
             return Ok(if is_close { self.current } else { ratio.times(groups.ready) });
         }
-        let sample = |value| Sample { value, measured: Measured::default() };
+        let sample = |value| Sample { value, measured: SampleWindow::default() };
         if ratio.is_below() {
             samples.extend(groups.missing.iter().map(|name| (name.clone(), sample(assumed(name)))));
         } else if ratio.is_above() {

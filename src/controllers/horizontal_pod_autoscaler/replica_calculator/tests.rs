@@ -39,7 +39,7 @@ fn world(cases: &[Case]) -> (Vec<Arc<Pod>>, Samples) {
     let pods = cases.iter().enumerate().map(|(index, case)| {
         let name = format!("web-{index}");
         if let Some(value) = case.used {
-            let measured = Measured { timestamp: NOW, window: SimDuration::from_secs(15) };
+            let measured = SampleWindow { timestamp: NOW, window: SimDuration::from_secs(15) };
             samples.insert(name.clone(), Sample { value, measured });
         }
         let requests = case.request.map_or(json!({}), |milli| json!({"cpu": format!("{milli}m")}));

@@ -1,9 +1,10 @@
-//! Members on an agenda, with a network that carries everything in half a millisecond unless it is cut.
+//! Test harness: members on a simulated network with 0.5 ms of latency.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    Answer, Change, Effect, EtcdError, Event, Member, MemberId, Message, RequestId, Revision, Settings, Store, Txn,
+    AdminResponse, Change, Effect, EtcdError, Event, Member, MemberId, Message, RequestId, Revision, Settings, Store,
+    Txn,
 };
 use podlab_engine::{Agenda, Seed, SimDuration, SimTime};
 
@@ -12,15 +13,15 @@ enum Signal {
     Wake(MemberId),
 }
 
-/// A group of members and what its clients were told.
+/// A group of members and the responses to its clients.
 pub(super) struct Group {
     pub(super) members: BTreeMap<MemberId, Member<u64>>,
     pub(super) now: SimTime,
-    pub(super) cut: BTreeSet<MemberId>,
-    /// What each request came to, and when.
+    pub(super) isolated: BTreeSet<MemberId>,
+    /// Completion time and result by request ID.
     pub(super) done: BTreeMap<u64, (SimTime, Result<Revision, EtcdError>)>,
-    pub(super) answers: BTreeMap<u64, (SimTime, Result<Answer, EtcdError>)>,
-    /// What watches on each member were fed with.
+    pub(super) responses: BTreeMap<u64, (SimTime, Result<AdminResponse, EtcdError>)>,
+    /// The watch events of each member.
     pub(super) events: BTreeMap<MemberId, Vec<Event<u64>>>,
     pub(super) cancelled: Vec<(SimTime, MemberId)>,
     agenda: Agenda<Signal>,
@@ -38,18 +39,17 @@ pub(super) fn ms(millis: u64) -> SimDuration {
 
 impl Group {
     pub(super) fn new(size: u64, seed: u64) -> Self {
-        Self::holding(size, seed, &Store::new())
+        Self::with_store(size, seed, &Store::new())
     }
 
-    /// A new group that starts with what `store` holds.
-    pub(super) fn holding(size: u64, seed: u64, store: &Store<u64>) -> Self {
+    pub(super) fn with_store(size: u64, seed: u64, store: &Store<u64>) -> Self {
         let ids: Vec<_> = (1..=size).map(id).collect();
         let mut group = Self {
             members: BTreeMap::new(),
             now: SimTime::ZERO,
-            cut: BTreeSet::new(),
+            isolated: BTreeSet::new(),
             done: BTreeMap::new(),
-            answers: BTreeMap::new(),
+            responses: BTreeMap::new(),
             events: BTreeMap::new(),
             cancelled: Vec::new(),
             agenda: Agenda::new(),
@@ -71,11 +71,11 @@ impl Group {
     }
 
     pub(super) fn start(&mut self, id: MemberId) {
-        self.act(id, |member, now, out| member.start(now, out));
+        self.with_member(id, |member, now, out| member.start(now, out));
     }
 
-    /// Lets a member do something, carries away what it sends and notes what it says.
-    pub(super) fn act<T>(
+    /// Runs `action` on a member and handles its effects.
+    pub(super) fn with_member<T>(
         &mut self,
         id: MemberId,
         action: impl FnOnce(&mut Member<u64>, SimTime, &mut Vec<Effect<u64>>) -> T,
@@ -86,23 +86,23 @@ impl Group {
         if let Some(at) = member.next_wake() {
             self.agenda.push(at, Signal::Wake(id));
         }
-        out.into_iter().for_each(|effect| self.take(id, effect));
+        out.into_iter().for_each(|effect| self.handle_effect(id, effect));
         result
     }
 
-    fn take(&mut self, from: MemberId, effect: Effect<u64>) {
+    fn handle_effect(&mut self, from: MemberId, effect: Effect<u64>) {
         let now = self.now;
         match effect {
             Effect::Send { to, message } => {
-                if !self.cut.contains(&from) {
+                if !self.isolated.contains(&from) {
                     self.agenda.push(now + SimDuration::from_micros(500), Signal::Deliver(from, to, message));
                 }
             }
-            Effect::Done { request, result } => {
+            Effect::TxnDone { request, result } => {
                 self.done.insert(request.0, (now, result.map(|done| done.revision)));
             }
             Effect::ReadReady { request, result } => drop(self.done.insert(request.0, (now, result))),
-            Effect::Answered { request, result } => drop(self.answers.insert(request.0, (now, result))),
+            Effect::AdminDone { request, result } => drop(self.responses.insert(request.0, (now, result))),
             Effect::Applied { events, .. } => self.events.entry(from).or_default().extend(events.iter().cloned()),
             Effect::WatchesCancelled => self.cancelled.push((now, from)),
             Effect::SnapshotInstalled { .. } | Effect::RoleChanged { .. } | Effect::Removed => {}
@@ -116,14 +116,14 @@ impl Group {
             self.now = at;
             match signal {
                 Signal::Deliver(from, to, message) => {
-                    if !self.cut.contains(&to) && self.members.contains_key(&to) {
-                        self.act(to, |member, now, out| member.receive(now, from, message, out));
+                    if !self.isolated.contains(&to) && self.members.contains_key(&to) {
+                        self.with_member(to, |member, now, out| member.receive(now, from, message, out));
                     }
                 }
-                // Only the wake that is due does something; earlier ones were overtaken.
+                // Skips superseded wake-ups.
                 Signal::Wake(id) => {
                     if self.members[&id].next_wake().is_some_and(|due| due <= at) {
-                        self.act(id, |member, now, out| member.wake(now, out));
+                        self.with_member(id, |member, now, out| member.wake(now, out));
                     }
                 }
             }
@@ -131,40 +131,41 @@ impl Group {
         self.now = until;
     }
 
-    pub(super) fn number(&mut self) -> RequestId {
+    pub(super) fn next_request_id(&mut self) -> RequestId {
         self.next += 1;
         RequestId(self.next)
     }
 
-    /// Asks a member to store something; returns the number of the request.
+    /// Returns the request ID.
     pub(super) fn put(&mut self, at: MemberId, key: &str) -> u64 {
         self.propose(at, Txn::create(key, 1, None))
     }
 
     pub(super) fn propose(&mut self, at: MemberId, txn: Txn<u64>) -> u64 {
-        let request = self.number();
-        self.act(at, |member, now, out| member.propose(now, request, txn, out));
+        let request = self.next_request_id();
+        self.with_member(at, |member, now, out| member.propose(now, request, txn, out));
         request.0
     }
 
     pub(super) fn read(&mut self, at: MemberId) -> u64 {
-        let request = self.number();
-        self.act(at, |member, now, out| member.read_index(now, request, out));
+        let request = self.next_request_id();
+        self.with_member(at, |member, now, out| member.read_index(now, request, out));
         request.0
     }
 
     pub(super) fn change(&mut self, at: MemberId, change: Change) -> u64 {
-        let request = self.number();
-        self.act(at, |member, now, out| member.change_membership(now, request, change, out));
+        let request = self.next_request_id();
+        self.with_member(at, |member, now, out| member.change_membership(now, request, change, out));
         request.0
     }
 
     pub(super) fn crash(&mut self, id: MemberId) {
-        self.act(id, |member, _, _| member.crash());
+        self.with_member(id, |member, _, _| member.crash());
     }
 
     pub(super) fn leader(&self) -> MemberId {
-        let mut leaders = self.members.values().filter(|member| member.is_leader() && !self.cut.contains(&member.id()));
+        let mut leaders =
+            self.members.values().filter(|member| member.is_leader() && !self.isolated.contains(&member.id()));
         leaders.next().expect("a leader").id()
     }
 

@@ -1,24 +1,24 @@
 //! Leases: granted and revoked through the log, ended by the leader.
 
 use super::group::{Group, ms};
-use crate::{Answer, EtcdError, LeaseId, MemberId, Txn};
+use crate::{AdminResponse, EtcdError, LeaseId, MemberId, Txn};
 use podlab_engine::SimDuration;
 
 const LEASE: LeaseId = LeaseId(7);
 
 fn grant(group: &mut Group, at: MemberId, ttl: SimDuration) -> u64 {
-    let request = group.number();
-    group.act(at, |member, now, out| member.lease_grant(now, request, (LEASE, ttl), out));
+    let request = group.next_request_id();
+    group.with_member(at, |member, now, out| member.lease_grant(now, request, (LEASE, ttl), out));
     request.0
 }
 
 fn keep_alive(group: &mut Group, at: MemberId) -> u64 {
-    let request = group.number();
-    group.act(at, |member, now, out| member.lease_keep_alive(now, request, LEASE, out));
+    let request = group.next_request_id();
+    group.with_member(at, |member, now, out| member.lease_keep_alive(now, request, LEASE, out));
     request.0
 }
 
-fn is_there(group: &Group) -> bool {
+fn key_exists(group: &Group) -> bool {
     group.members.values().filter(|member| member.is_running()).all(|member| member.store().get("/event").is_some())
 }
 
@@ -28,15 +28,15 @@ fn keys_die_with_their_lease_on_all_members() {
     let follower = group.followers()[0];
     let granted = grant(&mut group, follower, ms(10_000));
     group.run(20);
-    assert_eq!(group.answers[&granted].1, Ok(Answer::Lease(LEASE, ms(10_000))));
+    assert_eq!(group.responses[&granted].1, Ok(AdminResponse::Lease(LEASE, ms(10_000))));
     group.propose(follower, Txn::create("/event", 1, Some(LEASE)));
     group.run(9_000);
-    assert!(is_there(&group));
+    assert!(key_exists(&group));
     group.run(1_100);
     assert!(group.members.values().all(|member| member.store().get("/event").is_none()));
     let late = keep_alive(&mut group, follower);
     group.run(20);
-    assert_eq!(group.answers[&late].1, Err(EtcdError::LeaseNotFound));
+    assert_eq!(group.responses[&late].1, Err(EtcdError::LeaseNotFound));
 }
 
 #[test]
@@ -50,13 +50,13 @@ fn a_lease_that_is_kept_alive_lives_on() {
         group.run(4_000);
         let request = keep_alive(&mut group, follower);
         group.run(20);
-        assert_eq!(group.answers[&request].1, Ok(Answer::Lease(LEASE, ms(5_000))));
+        assert_eq!(group.responses[&request].1, Ok(AdminResponse::Lease(LEASE, ms(5_000))));
     }
-    assert!(is_there(&group));
+    assert!(key_exists(&group));
 }
 
 #[test]
-fn a_new_leader_gives_every_lease_its_whole_time_again() {
+fn a_new_leader_resets_lease_ttls() {
     let mut group = Group::new(3, 3);
     let (leader, follower) = (group.leader(), group.followers()[0]);
     grant(&mut group, follower, ms(5_000));
@@ -65,9 +65,9 @@ fn a_new_leader_gives_every_lease_its_whole_time_again() {
     group.run(4_000);
     group.crash(leader);
     group.run(4_000);
-    assert!(is_there(&group));
+    assert!(key_exists(&group));
     group.run(4_000);
-    assert!(!is_there(&group));
+    assert!(!key_exists(&group));
 }
 
 #[test]

@@ -1,7 +1,7 @@
-//! Members under load and trouble, as their clients see them.
+//! Tests of members under load and failures, from the client's side.
 
-mod alone;
 mod group;
 mod leases;
 mod quorum;
+mod single_member;
 mod space;

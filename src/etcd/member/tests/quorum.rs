@@ -4,7 +4,7 @@ use super::group::{Group, id, ms};
 use crate::{Change, EtcdError, Health, KeyRange, Store};
 
 #[test]
-fn with_one_of_three_stopped_nothing_is_to_be_seen() {
+fn clients_do_not_notice_one_stopped_follower() {
     let mut group = Group::new(3, 1);
     let follower = group.followers()[0];
     group.crash(follower);
@@ -21,7 +21,7 @@ fn with_one_of_three_stopped_nothing_is_to_be_seen() {
 }
 
 #[test]
-fn when_the_leader_stops_reads_fail_once_and_writes_go_on_after_one_to_two_ms() {
+fn when_the_leader_stops_reads_fail_once_and_writes_resume_after_an_election() {
     for seed in 0..20 {
         let mut group = Group::new(3, seed);
         let leader = group.leader();
@@ -43,7 +43,7 @@ fn when_the_leader_stops_reads_fail_once_and_writes_go_on_after_one_to_two_ms() 
 }
 
 #[test]
-fn a_write_that_the_old_leader_took_with_it_times_out_because_of_that() {
+fn a_write_to_a_crashed_leader_times_out_with_leader_failure() {
     let mut group = Group::new(3, 2);
     let (leader, follower) = (group.leader(), group.followers()[0]);
     group.crash(leader);
@@ -55,7 +55,7 @@ fn a_write_that_the_old_leader_took_with_it_times_out_because_of_that() {
 }
 
 #[test]
-fn without_a_quorum_requests_time_out_after_seven_ms() {
+fn without_a_quorum_requests_time_out_after_seven_seconds() {
     let mut group = Group::new(3, 3);
     let (leader, followers) = (group.leader(), group.followers());
     followers.iter().for_each(|follower| group.crash(*follower));
@@ -79,14 +79,14 @@ fn without_a_quorum_requests_time_out_after_seven_ms() {
 }
 
 #[test]
-fn a_link_that_broke_and_came_back_is_named() {
+fn a_timeout_after_a_partition_names_its_cause() {
     let mut group = Group::new(3, 4);
     let follower = group.followers()[0];
-    group.cut.insert(follower);
+    group.isolated.insert(follower);
     let start = group.now;
     let put = group.put(follower, "/a");
     group.run(5_500);
-    group.cut.clear();
+    group.isolated.clear();
     group.run(1_400);
     assert!(group.members[&follower].leader().is_some());
     group.run(200);
@@ -129,33 +129,33 @@ fn watches_end_after_three_election_timeouts_without_a_leader() {
 fn a_minority_loses_its_leader_and_the_majority_elects_one() {
     let mut group = Group::new(5, 7);
     let old = group.leader();
-    group.cut.insert(old);
+    group.isolated.insert(old);
     group.run(4_000);
     let new = group.leader();
     assert!(new != old && !group.members[&old].is_leader());
     let put = group.put(new, "/a");
     group.run(50);
-    group.cut.clear();
+    group.isolated.clear();
     group.run(1_000);
     assert!(group.done[&put].1.is_ok() && group.members[&old].store().get("/a").is_some());
 }
 
 #[test]
-fn membership_is_changed_with_care() {
+fn unsafe_membership_changes_are_rejected() {
     let mut group = Group::new(3, 8);
     let leader = group.leader();
-    let refused = |group: &Group, request: u64| group.answers[&request].1.clone().unwrap_err();
+    let refused = |group: &Group, request: u64| group.responses[&request].1.clone().unwrap_err();
     let known = group.change(leader, Change::AddVoter(id(2)));
     assert_eq!(refused(&group, known), EtcdError::MemberExists);
     let unknown = group.change(leader, Change::Remove(id(9)));
     assert_eq!(refused(&group, unknown).to_string(), "etcdserver: member not found");
     let added = group.change(leader, Change::AddVoter(id(4)));
     group.run(100);
-    assert!(group.answers[&added].1.is_ok());
-    // Four members, three of which run: one more that does not would leave no majority to spare, and is refused with two.
+    assert!(group.responses[&added].1.is_ok());
+    // Three started members are a quorum of five, but not of six.
     let fifth = group.change(leader, Change::AddVoter(id(5)));
     group.run(100);
-    assert!(group.answers[&fifth].1.is_ok());
+    assert!(group.responses[&fifth].1.is_ok());
     let sixth = group.change(leader, Change::AddVoter(id(6)));
     let text = "etcdserver: re-configuration failed due to not enough started members";
     assert_eq!(refused(&group, sixth).to_string(), text);
@@ -168,9 +168,9 @@ fn membership_is_changed_with_care() {
 fn a_leader_moves_without_a_stall() {
     let mut group = Group::new(3, 9);
     let (old, new) = (group.leader(), group.followers()[0]);
-    let refused = group.act(new, |member, now, out| member.move_leader(now, old, out));
+    let refused = group.with_member(new, |member, now, out| member.move_leader(now, old, out));
     assert_eq!(refused, Err(EtcdError::NotLeader));
-    group.act(old, |member, now, out| member.move_leader(now, new, out)).unwrap();
+    group.with_member(old, |member, now, out| member.move_leader(now, new, out)).unwrap();
     let put = group.put(old, "/a");
     group.run(50);
     assert!(group.leader() == new && group.done[&put].1.is_ok());
@@ -185,7 +185,7 @@ fn a_restored_snapshot_starts_a_new_group() {
     let snapshot = group.members[&leader].store().clone();
     group.put(leader, "/lost");
     group.run(100);
-    let mut group = Group::holding(3, 11, &Store::restored(&snapshot, None));
+    let mut group = Group::with_store(3, 11, &Store::restored(&snapshot, None));
     let leader = group.leader();
     let put = group.put(leader, "/new");
     group.run(100);

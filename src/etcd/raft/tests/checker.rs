@@ -2,27 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use super::network::Tape;
+use super::network::Recorder;
 use crate::member_id::MemberId;
 use crate::raft::{Index, Payload, Raft, Role, Term};
 
-/// What has been seen of the whole group so far.
+/// The observed history of the whole group.
 #[derive(Default)]
 pub(super) struct Checker {
-    /// Who led in each term.
     leaders: BTreeMap<Term, MemberId>,
-    /// What each entry that was ever in a log said, and the term of the entry before it.
+    /// The command of every entry ever logged, and the term of its predecessor.
     entries: BTreeMap<(Index, Term), (Option<u64>, Term)>,
     /// The committed entries: their term, and the term in which that was first seen.
     committed: BTreeMap<Index, (Term, Term)>,
-    /// What the machine was after each entry.
+    /// The state machine's digest after each entry.
     states: BTreeMap<Index, u64>,
     /// The end of each member's log when it was last seen.
-    seen: BTreeMap<MemberId, Seen>,
+    seen: BTreeMap<MemberId, NodeState>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-struct Seen {
+struct NodeState {
     role: Role,
     term: Term,
     last: (Index, Term),
@@ -35,8 +34,8 @@ impl Checker {
         self.committed.last_key_value().map_or(0, |(index, _)| *index)
     }
 
-    pub(super) fn check(&mut self, raft: &Raft<Tape>) {
-        let now = Seen {
+    pub(super) fn check(&mut self, raft: &Raft<Recorder>) {
+        let now = NodeState {
             role: raft.role,
             term: raft.term,
             last: (raft.log.last_index(), raft.log.last_term()),
@@ -55,14 +54,14 @@ impl Checker {
         self.state_machine_safety(raft);
     }
 
-    fn election_safety(&mut self, raft: &Raft<Tape>) {
+    fn election_safety(&mut self, raft: &Raft<Recorder>) {
         if raft.role == Role::Leader {
             let leader = self.leaders.entry(raft.term).or_insert(raft.id);
             assert_eq!(*leader, raft.id, "two leaders in term {}", raft.term);
         }
     }
 
-    fn leader_append_only(&self, raft: &Raft<Tape>, before: Option<Seen>) {
+    fn leader_append_only(&self, raft: &Raft<Recorder>, before: Option<NodeState>) {
         let Some(before) = before.filter(|seen| (seen.role, seen.term) == (Role::Leader, raft.term)) else { return };
         if raft.role == Role::Leader {
             let kept = raft.log.term_at(before.last.0).is_none_or(|term| term == before.last.1);
@@ -70,8 +69,8 @@ impl Checker {
         }
     }
 
-    /// Entries with the same index and term say the same and follow the same entry, so by induction their logs agree.
-    fn log_matching(&mut self, raft: &Raft<Tape>) {
+    /// Entries with the same index and term have the same command and predecessor, so by induction their logs match.
+    fn log_matching(&mut self, raft: &Raft<Recorder>) {
         for entry in raft.log.iter_from(raft.applied.max(raft.log.first_index())) {
             let command = if let Payload::Command(command) = entry.payload { Some(command) } else { None };
             let before = raft.log.term_at(entry.index - 1).unwrap();
@@ -80,7 +79,7 @@ impl Checker {
         }
     }
 
-    fn leader_completeness(&self, raft: &Raft<Tape>) {
+    fn leader_completeness(&self, raft: &Raft<Recorder>) {
         for (index, (term, seen_in)) in self.committed.range(raft.log.first_index()..) {
             if *seen_in < raft.term {
                 let found = raft.log.term_at(*index);
@@ -89,7 +88,7 @@ impl Checker {
         }
     }
 
-    fn state_machine_safety_of_entries(&mut self, raft: &Raft<Tape>, from: Index) {
+    fn state_machine_safety_of_entries(&mut self, raft: &Raft<Recorder>, from: Index) {
         for index in (from.min(raft.commit)..=raft.commit).filter(|index| *index >= raft.log.first_index()) {
             let term = raft.log.term_at(index).unwrap();
             let (known, _) = *self.committed.entry(index).or_insert((term, raft.term));
@@ -97,7 +96,7 @@ impl Checker {
         }
     }
 
-    fn state_machine_safety(&mut self, raft: &Raft<Tape>) {
+    fn state_machine_safety(&mut self, raft: &Raft<Recorder>) {
         assert!(raft.applied <= raft.commit && raft.applied <= raft.disk.stable_index);
         let state = raft.machine.digest;
         assert_eq!(*self.states.entry(raft.applied).or_insert(state), state, "{} differs at {}", raft.id, raft.applied);

@@ -1,9 +1,9 @@
-//! Elections in plain cases.
+//! Tests of leader election.
 
 use std::sync::Arc;
 
-use super::network::{Network, Tape, id};
-use crate::raft::message::{Occasion, Poll};
+use super::network::{Network, Recorder, id};
+use crate::raft::message::{CampaignReason, VoteKind};
 use crate::raft::{Body, Configuration, Entry, Message, Output, Payload, Raft, Role, Settings, Term};
 use podlab_engine::{Seed, SimDuration, SimTime};
 
@@ -14,7 +14,7 @@ fn a_group_of_one_leads_at_once_and_sends_nothing() {
     assert_eq!(network.leader(), Some(id(1)));
     let number = network.propose(id(1));
     network.run_ms(1);
-    assert!(network.obeyed.contains_key(&number));
+    assert!(network.applied_at.contains_key(&number));
     assert_eq!((network.sent, network.nodes[&id(1)].next_wake()), (0, None));
 }
 
@@ -40,16 +40,16 @@ fn when_the_leader_stops_writes_stall_for_one_to_two_seconds() {
         let stopped = network.now;
         let survivor = network.followers()[0];
         let number = network.propose(survivor);
-        // The one at hand still believes in the old leader and sends it there, where it is lost.
+        // The survivor forwards the proposal to the crashed leader, so it is lost.
         network.run_ms(2500);
-        assert!(!network.obeyed.contains_key(&number));
+        assert!(!network.applied_at.contains_key(&number));
         let leader = network.leader().unwrap();
         assert!(leader != old);
-        let elected = network.nodes[&leader].heard;
+        let elected = network.nodes[&leader].last_leader_contact;
         assert!(elected <= stopped);
         let number = network.propose(leader);
         network.run_ms(20);
-        assert!(network.obeyed.contains_key(&number), "seed {seed}");
+        assert!(network.applied_at.contains_key(&number), "seed {seed}");
     }
 }
 
@@ -58,15 +58,15 @@ fn a_follower_that_comes_back_does_not_disturb_the_leader() {
     let mut network = Network::new(3, 7);
     let leader = network.elect();
     network.run_ms(500);
-    let lonely = network.followers()[0];
+    let isolated = network.followers()[0];
     let term = network.nodes[&leader].term();
-    network.isolate(&[lonely]);
+    network.isolate(&[isolated]);
     network.run_ms(30_000);
-    assert_eq!(network.nodes[&lonely].role(), Role::PreCandidate);
+    assert_eq!(network.nodes[&isolated].role(), Role::PreCandidate);
     network.cut.clear();
     network.run_ms(3_000);
     assert_eq!((network.leader(), network.nodes[&leader].term()), (Some(leader), term));
-    assert_eq!(network.nodes[&lonely].leader(), Some(leader));
+    assert_eq!(network.nodes[&isolated].leader(), Some(leader));
 }
 
 #[test]
@@ -87,11 +87,11 @@ fn a_leader_hands_over_when_asked() {
     let leader = network.elect();
     network.run_ms(500);
     let (to, term) = (network.followers()[1], network.nodes[&leader].term());
-    network.act(leader, |node, now, out| node.transfer_leadership(now, to, out));
+    network.with_node(leader, |node, now, out| node.transfer_leadership(now, to, out));
     let number = network.propose(leader);
     network.run_ms(50);
     assert_eq!((network.leader(), network.nodes[&to].term()), (Some(to), term.next()));
-    assert!(network.obeyed.contains_key(&number), "what came during the transfer waited for the new leader");
+    assert!(network.applied_at.contains_key(&number), "what came during the transfer waited for the new leader");
 }
 
 #[test]
@@ -111,18 +111,19 @@ fn a_vote_is_not_forgotten_in_a_crash() {
 fn nobody_votes_twice_in_a_term_not_even_after_a_crash() {
     let mut follower = follower();
     let (now, mut out) = (SimTime::from_secs(1), Vec::new());
-    let body = Body::Vote { poll: Poll::Vote, last_index: 1, last_term: Term(1), occasion: Occasion::Timeout };
-    let ask = Message { term: Term(5), body };
-    follower.receive(now, id(2), ask.clone(), &mut out);
+    let body =
+        Body::Vote { vote_kind: VoteKind::Vote, last_index: 1, last_term: Term(1), reason: CampaignReason::Timeout };
+    let request = Message { term: Term(5), body };
+    follower.receive(now, id(2), request.clone(), &mut out);
     assert!(granted(&out).is_empty(), "a vote counts once it is on the disk");
     follower.wake(now + SimDuration::from_millis(1), &mut out);
     assert_eq!(granted(&out), [true]);
     follower.crash();
     out.clear();
     follower.start(now, &mut out);
-    follower.receive(now, id(3), ask.clone(), &mut out);
+    follower.receive(now, id(3), request.clone(), &mut out);
     assert_eq!(granted(&out), [false]);
-    follower.receive(now, id(2), ask, &mut out);
+    follower.receive(now, id(2), request, &mut out);
     assert_eq!(granted(&out), [false, true], "the same vote may be given again");
 }
 
@@ -134,13 +135,13 @@ fn a_leader_commits_older_entries_only_with_one_of_its_own() {
     let entries = (2..=3).map(|index| Arc::new(Entry { term: Term(2), index, payload: Payload::Command(index) }));
     let body = Body::Append { previous_index: 1, previous_term: Term(1), entries: entries.collect(), commit: 1 };
     node.receive(now, id(2), Message { term: Term(2), body }, &mut out);
-    for poll in [Poll::PreVote, Poll::Vote] {
+    for poll in [VoteKind::PreVote, VoteKind::Vote] {
         while !out.iter().any(|output| matches!(output, Output::Send(_, m) if matches!(m.body, Body::Vote { .. }))) {
             now = node.next_wake().unwrap();
             node.wake(now, &mut out);
         }
         out.clear();
-        let body = Body::VoteReply { poll, granted: true };
+        let body = Body::VoteReply { vote_kind: poll, granted: true };
         node.receive(now, id(2), Message { term: Term(3), body }, &mut out);
     }
     assert_eq!((node.role(), node.term()), (Role::Leader, Term(3)));
@@ -153,16 +154,16 @@ fn a_leader_commits_older_entries_only_with_one_of_its_own() {
 }
 
 /// The first of three members, without a network.
-fn follower() -> Raft<Tape> {
-    let configuration = Configuration::of((1..=3).map(id));
+fn follower() -> Raft<Recorder> {
+    let configuration = Configuration::from_voters((1..=3).map(id));
     let random = Seed(1).stream("test");
-    let mut raft = Raft::bootstrap(id(1), configuration, Tape::default(), Settings::default(), random);
+    let mut raft = Raft::bootstrap(id(1), configuration, Recorder::default(), Settings::default(), random);
     raft.start(SimTime::ZERO, &mut Vec::new());
     raft
 }
 
-fn granted(out: &[Output<Tape>]) -> Vec<bool> {
-    let reply = |output: &Output<Tape>| match output {
+fn granted(out: &[Output<Recorder>]) -> Vec<bool> {
+    let reply = |output: &Output<Recorder>| match output {
         Output::Send(_, Message { body: Body::VoteReply { granted, .. }, .. }) => Some(*granted),
         _ => None,
     };

@@ -1,4 +1,4 @@
-//! Members come and go.
+//! Tests of membership changes.
 
 use super::network::{Network, id};
 use crate::raft::Change;
@@ -26,7 +26,7 @@ fn a_member_is_replaced_after_a_loss() {
     network.crash(others[0]);
     let number = network.propose(leader);
     network.run_ms(100);
-    assert!(network.obeyed.contains_key(&number), "the new member counts");
+    assert!(network.applied_at.contains_key(&number), "the new member counts");
 }
 
 #[test]
@@ -38,13 +38,13 @@ fn adding_a_member_that_never_starts_to_a_group_of_one_stops_it() {
     assert_eq!(network.nodes[&id(1)].configuration().quorum(), 2);
     let number = network.propose(id(1));
     network.run_ms(5_000);
-    assert!(!network.obeyed.contains_key(&number) && network.leader().is_none());
+    assert!(!network.applied_at.contains_key(&number) && network.leader().is_none());
     network.join(id(2));
     network.run_ms(5_000);
     let leader = network.leader().unwrap();
     let number = network.propose(leader);
     network.run_ms(100);
-    assert!(network.obeyed.contains_key(&number));
+    assert!(network.applied_at.contains_key(&number));
 }
 
 #[test]
@@ -99,11 +99,11 @@ fn a_survivor_of_a_lost_quorum_can_be_made_a_group_of_one() {
     followers.iter().for_each(|follower| network.crash(*follower));
     network.run_ms(3_000);
     network.crash(leader);
-    network.act(leader, |node, _, _| node.force_new_group());
+    network.with_node(leader, |node, _, _| node.force_new_cluster());
     network.restart(leader);
     network.run_ms(100);
     assert_eq!(network.nodes[&leader].machine().numbers, [number]);
     let number = network.propose(leader);
     network.run_ms(100);
-    assert!(network.obeyed.contains_key(&number));
+    assert!(network.applied_at.contains_key(&number));
 }

@@ -1,9 +1,9 @@
-//! Raft on a network that loses, doubles, delays and reorders, with the properties of the paper checked after every step.
+//! Raft tests on a network that drops, duplicates, delays and reorders, with the safety properties checked after every step.
 
 mod checker;
 mod elections;
+mod fuzz_tests;
 mod membership;
 mod network;
 mod reads;
 mod replication;
-mod storms;

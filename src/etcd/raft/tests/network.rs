@@ -1,21 +1,21 @@
-//! A network of members on an agenda.
+//! Test harness: Raft nodes on an unreliable simulated network.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::checker::Checker;
 use crate::member_id::MemberId;
 use crate::raft::node::MessageOf;
-use crate::raft::{Change, Configuration, Index, Machine, Output, Proposed, Raft, Role, Settings};
+use crate::raft::{Change, Configuration, Index, Output, Proposal, Raft, Role, Settings, StateMachine};
 use podlab_engine::{Agenda, Seed, SimDuration, SimTime, Stream};
 
-/// A machine that remembers every number it is told.
+/// A state machine that records every command.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tape {
+pub(super) struct Recorder {
     pub(super) numbers: Vec<u64>,
     pub(super) digest: u64,
 }
 
-impl Machine for Tape {
+impl StateMachine for Recorder {
     type Command = u64;
     type Outcome = u64;
 
@@ -27,29 +27,28 @@ impl Machine for Tape {
 }
 
 enum Signal {
-    Deliver(MemberId, MemberId, MessageOf<Tape>),
+    Deliver(MemberId, MemberId, MessageOf<Recorder>),
     Wake(MemberId),
 }
 
-/// Members, and what happens to the messages between them.
 pub(super) struct Network {
-    pub(super) nodes: BTreeMap<MemberId, Raft<Tape>>,
+    pub(super) nodes: BTreeMap<MemberId, Raft<Recorder>>,
     pub(super) now: SimTime,
     pub(super) random: Stream,
     pub(super) checker: Checker,
     pub(super) settings: Settings,
-    /// Directions in which nothing arrives.
+    /// Blocked links, as (from, to).
     pub(super) cut: BTreeSet<(MemberId, MemberId)>,
-    /// Out of a million messages so many are lost, and so many doubled.
+    /// Loss and duplication rates, per million messages.
     pub(super) loss: u32,
-    pub(super) doubling: u32,
-    /// How long a message travels.
+    pub(super) duplication: u32,
+    /// Minimum and maximum latency.
     pub(super) delay: (SimDuration, SimDuration),
-    /// When each command was obeyed first, and when each read could be answered.
-    pub(super) obeyed: BTreeMap<u64, SimTime>,
+    /// When each command was first applied, and when each read became ready.
+    pub(super) applied_at: BTreeMap<u64, SimTime>,
     pub(super) readable: BTreeMap<u64, SimTime>,
     /// The last entry committed anywhere when each read was asked for.
-    asked: BTreeMap<u64, Index>,
+    commit_at_read: BTreeMap<u64, Index>,
     /// How many messages were sent.
     pub(super) sent: u64,
     pub(super) snapshots: u64,
@@ -65,12 +64,12 @@ pub(super) fn id(number: u64) -> MemberId {
 
 impl Network {
     pub(super) fn new(size: u64, seed: u64) -> Self {
-        Self::with(size, seed, Settings::default())
+        Self::with_settings(size, seed, Settings::default())
     }
 
-    pub(super) fn with(size: u64, seed: u64, settings: Settings) -> Self {
+    pub(super) fn with_settings(size: u64, seed: u64, settings: Settings) -> Self {
         let seed = Seed(seed);
-        let configuration = Configuration::of((1..=size).map(id));
+        let configuration = Configuration::from_voters((1..=size).map(id));
         let mut network = Self {
             nodes: BTreeMap::new(),
             now: SimTime::ZERO,
@@ -79,11 +78,11 @@ impl Network {
             settings,
             cut: BTreeSet::new(),
             loss: 0,
-            doubling: 0,
+            duplication: 0,
             delay: (SimDuration::from_micros(500), SimDuration::from_micros(1500)),
-            obeyed: BTreeMap::new(),
+            applied_at: BTreeMap::new(),
             readable: BTreeMap::new(),
-            asked: BTreeMap::new(),
+            commit_at_read: BTreeMap::new(),
             sent: 0,
             snapshots: 0,
             agenda: Agenda::new(),
@@ -93,9 +92,9 @@ impl Network {
         };
         for id in configuration.voters.clone() {
             let random = seed.stream(&id.to_string());
-            let node = Raft::bootstrap(id, configuration.clone(), Tape::default(), settings, random);
+            let node = Raft::bootstrap(id, configuration.clone(), Recorder::default(), settings, random);
             network.nodes.insert(id, node);
-            network.act(id, |node, now, out| node.start(now, out));
+            network.with_node(id, |node, now, out| node.start(now, out));
         }
         network
     }
@@ -103,12 +102,16 @@ impl Network {
     /// Adds an empty member that was or will be added to the group.
     pub(super) fn join(&mut self, id: MemberId) {
         let random = self.seed.stream(&id.to_string());
-        self.nodes.insert(id, Raft::joining(id, Tape::default(), self.settings, random));
-        self.act(id, |node, now, out| node.start(now, out));
+        self.nodes.insert(id, Raft::joining(id, Recorder::default(), self.settings, random));
+        self.with_node(id, |node, now, out| node.start(now, out));
     }
 
-    /// Lets a member do something, carries away what it sends, and checks it.
-    pub(super) fn act(&mut self, id: MemberId, action: impl FnOnce(&mut Raft<Tape>, SimTime, &mut Vec<Output<Tape>>)) {
+    /// Runs `action` on a node, checks the safety properties and sends its messages.
+    pub(super) fn with_node(
+        &mut self,
+        id: MemberId,
+        action: impl FnOnce(&mut Raft<Recorder>, SimTime, &mut Vec<Output<Recorder>>),
+    ) {
         let mut out = Vec::new();
         let node = self.nodes.get_mut(&id).unwrap();
         action(node, self.now, &mut out);
@@ -116,10 +119,10 @@ impl Network {
         let (applied, next) = (node.applied(), node.next_wake());
         for output in out {
             match output {
-                Output::Send(to, message) => self.post(id, to, &message),
-                Output::Applied(number) => drop(self.obeyed.entry(number).or_insert(self.now)),
+                Output::Send(to, message) => self.send(id, to, &message),
+                Output::Applied(number) => drop(self.applied_at.entry(number).or_insert(self.now)),
                 Output::Readable(numbers) => numbers.into_iter().for_each(|number| {
-                    assert!(applied >= self.asked[&number], "a read of {id} is stale");
+                    assert!(applied >= self.commit_at_read[&number], "a read of {id} is stale");
                     self.readable.entry(number).or_insert(self.now);
                 }),
                 _ => {}
@@ -133,10 +136,10 @@ impl Network {
         }
     }
 
-    fn post(&mut self, from: MemberId, to: MemberId, message: &MessageOf<Tape>) {
+    fn send(&mut self, from: MemberId, to: MemberId, message: &MessageOf<Recorder>) {
         self.sent += 1;
         self.snapshots += u64::from(message.kind() == "MsgSnap");
-        let copies = 1 + u32::from(self.random.chance(self.doubling));
+        let copies = 1 + u32::from(self.random.chance(self.duplication));
         for _ in 0..copies {
             if self.cut.contains(&(from, to)) || self.random.chance(self.loss) {
                 continue;
@@ -146,7 +149,6 @@ impl Network {
         }
     }
 
-    /// Runs until `until`.
     pub(super) fn run_until(&mut self, until: SimTime) {
         while self.agenda.next_at().is_some_and(|at| at <= until) {
             let Some((at, signal)) = self.agenda.pop() else { break };
@@ -154,21 +156,21 @@ impl Network {
             match signal {
                 Signal::Deliver(from, to, message) if !self.cut.contains(&(from, to)) => {
                     if self.nodes.contains_key(&to) {
-                        self.act(to, |node, now, out| node.receive(now, from, message, out));
+                        self.with_node(to, |node, now, out| node.receive(now, from, message, out));
                     }
                 }
                 Signal::Deliver(..) => {}
                 Signal::Wake(id) => {
                     self.wakes.remove(&id);
-                    self.act(id, |node, now, out| node.wake(now, out));
+                    self.with_node(id, |node, now, out| node.wake(now, out));
                 }
             }
         }
         self.now = until;
     }
 
-    pub(super) fn run(&mut self, span: SimDuration) {
-        self.run_until(self.now + span);
+    pub(super) fn run(&mut self, duration: SimDuration) {
+        self.run_until(self.now + duration);
     }
 
     pub(super) fn run_ms(&mut self, millis: u64) {
@@ -180,7 +182,7 @@ impl Network {
         self.next_number += 1;
         let number = self.next_number;
         if self.nodes[&at].is_running() {
-            self.act(at, |node, now, out| node.propose(now, number, Proposed::Command(number), out));
+            self.with_node(at, |node, now, out| node.propose(now, number, Proposal::Command(number), out));
         }
         number
     }
@@ -188,16 +190,16 @@ impl Network {
     pub(super) fn change(&mut self, at: MemberId, change: Change) {
         self.next_number += 1;
         let number = self.next_number;
-        self.act(at, |node, now, out| node.propose(now, number, Proposed::Change(change), out));
+        self.with_node(at, |node, now, out| node.propose(now, number, Proposal::Change(change), out));
     }
 
     /// Asks a member for a read and returns its number.
     pub(super) fn read(&mut self, at: MemberId) -> u64 {
         self.next_number += 1;
         let number = self.next_number;
-        self.asked.insert(number, self.checker.committed());
+        self.commit_at_read.insert(number, self.checker.committed());
         if self.nodes[&at].is_running() {
-            self.act(at, |node, now, out| node.read_index(now, number, out));
+            self.with_node(at, |node, now, out| node.read_index(now, number, out));
         }
         number
     }
@@ -208,7 +210,7 @@ impl Network {
     }
 
     pub(super) fn restart(&mut self, id: MemberId) {
-        self.act(id, |node, now, out| node.start(now, out));
+        self.with_node(id, |node, now, out| node.start(now, out));
     }
 
     /// Cuts `side` off from everyone else.

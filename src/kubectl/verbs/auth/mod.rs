@@ -1,4 +1,4 @@
-//! `kubectl auth`: who am I, and what may I do?
+//! `kubectl auth can-i` and `kubectl auth whoami`.
 
 mod can_i;
 mod rules;

@@ -10,27 +10,22 @@ use podlab_model::{Kind, Resource};
 use podlab_printers::manifest;
 use podlab_printers::tabwriter::TableWriter;
 
-use super::can_i::review_of;
+use super::can_i::create_review;
 
-/// Its flags.
 pub const WHOAMI_FLAGS: &[&str] = &["o:output", ":template"];
 const FORBIDDEN: &str =
     "the selfsubjectreviews API is not enabled in the cluster or you do not have permission to call it";
 
-/// Runs it.
-///
-/// # Errors
-/// The server's refusals.
 pub fn whoami(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let format = Format::of(flags)?;
-    let answer = match review_of(session, SelfSubjectReview::default().into()) {
-        Err(failure) if failure.is(Reason::Forbidden) => return Err(Failure::text_of(FORBIDDEN)),
-        answer => answer?,
+    let format = Format::from_flags(flags)?;
+    let response = match create_review(session, SelfSubjectReview::default().into()) {
+        Err(failure) if failure.is(Reason::Forbidden) => return Err(Failure::client(FORBIDDEN)),
+        response => response?,
     };
     if !format.is_human() {
-        return output::print(session, &format, Kind::SelfSubjectReview, &manifest::value(&answer));
+        return output::print(session, &format, Kind::SelfSubjectReview, &manifest::value(&response));
     }
-    let status = SelfSubjectReview::of(&answer).and_then(|review| review.status.clone()).unwrap_or_default();
+    let status = SelfSubjectReview::of(&response).and_then(|review| review.status.clone()).unwrap_or_default();
     let info = status.user_info.unwrap_or_default();
     let texts = |texts: &[String]| format!("[{}]", texts.join(" "));
     let mut rows = vec![("ATTRIBUTE".to_owned(), "VALUE".to_owned())];

@@ -2,19 +2,15 @@
 
 use serde_json::json;
 
-use super::{data, name_of, submit};
+use super::{data, name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::Kind;
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn config_map(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create configmap")?;
-    if flags.yes("append-hash") {
+    let name = name_arg(flags, "create configmap")?;
+    if flags.is_true("append-hash") {
         return Err(Failure::not_modelled("--append-hash"));
     }
     let data = data::read(session, flags, "ConfigMap", name)?;

@@ -8,7 +8,7 @@ use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::names;
 
-/// Flags that name data.
+/// Flags of `create configmap` and `create secret generic`.
 pub const FLAGS: &[&str] = &[
     "+from-literal",
     "+from-file",
@@ -23,10 +23,10 @@ pub const FLAGS: &[&str] = &[
     ":template",
 ];
 
-/// What the flags name; `kind` and `name` are for what is said when it is wrong.
+/// Collects the data that the flags specify. `kind` and `name` appear in error messages.
 ///
 /// # Errors
-/// For missing files, wrong forms, bad and doubled keys.
+/// For missing files, malformed sources, and invalid or duplicate keys.
 pub(super) fn read(
     session: &Session<'_>,
     flags: &Flags,
@@ -35,34 +35,34 @@ pub(super) fn read(
 ) -> Result<BTreeMap<String, String>, Failure> {
     let mut data = BTreeMap::new();
     let mut add = |key: &str, value: String| {
-        let wrong = names::config_map_key(key);
-        if !wrong.is_empty() {
-            let said = format!("{key:?} is not a valid key name for a {kind}: {}", wrong.join(","));
-            return Err(Failure::text_of(said));
+        let errors = names::config_map_key(key);
+        if !errors.is_empty() {
+            let message = format!("{key:?} is not a valid key name for a {kind}: {}", errors.join(","));
+            return Err(Failure::client(message));
         }
         if data.insert(key.to_owned(), value).is_some() {
-            return Err(Failure::text_of(format!(
+            return Err(Failure::client(format!(
                 "cannot add key {key:?}, another key by that name already exists in Data for {kind} {name:?}"
             )));
         }
         Ok(())
     };
     for source in flags.all("from-file") {
-        for (key, text) in files(session, source)? {
+        for (key, text) in read_file_source(session, source)? {
             add(&key, text.to_string())?;
         }
     }
     for literal in flags.all("from-literal") {
-        let form = || Failure::text_of(format!("invalid literal source {literal}, expected key=value"));
-        let (key, value) = literal.split_once('=').ok_or_else(form)?;
+        let malformed = || Failure::client(format!("invalid literal source {literal}, expected key=value"));
+        let (key, value) = literal.split_once('=').ok_or_else(malformed)?;
         if key.is_empty() {
-            return Err(form());
+            return Err(malformed());
         }
         add(key, value.to_owned())?;
     }
     for path in flags.all("from-env-file") {
         for line in
-            file(session, path)?.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
+            read_file(session, path)?.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'))
         {
             let (key, value) = line.split_once('=').unwrap_or((line, ""));
             add(key, value.to_owned())?;
@@ -72,9 +72,9 @@ pub(super) fn read(
 }
 
 /// `--from-file=[key=]path`; a directory stands for all its files.
-fn files(session: &Session<'_>, source: &str) -> Result<Vec<(String, Arc<str>)>, Failure> {
+fn read_file_source(session: &Session<'_>, source: &str) -> Result<Vec<(String, Arc<str>)>, Failure> {
     let (key, path) = match source.split_once('=') {
-        Some(("", _)) => return Err(Failure::text_of("key name for file path ".to_owned() + source + " missing")),
+        Some(("", _)) => return Err(Failure::client("key name for file path ".to_owned() + source + " missing")),
         Some((key, path)) => (Some(key), path),
         None => (None, source),
     };
@@ -82,19 +82,19 @@ fn files(session: &Session<'_>, source: &str) -> Result<Vec<(String, Arc<str>)>,
     let folder = format!("{}/", path.trim_end_matches('/'));
     let inside: Vec<_> = session.workspace().files.iter().filter(|(file, _)| file.starts_with(&folder)).collect();
     if inside.is_empty() {
-        let text = file(session, path)?;
+        let text = read_file(session, path)?;
         return Ok(vec![(key.map_or_else(|| base(path), str::to_owned), text)]);
     }
     if key.is_some() {
-        return Err(Failure::text_of("cannot give a key name for a directory path"));
+        return Err(Failure::client("cannot give a key name for a directory path"));
     }
     let direct = inside.into_iter().filter(|(file, _)| !file[folder.len()..].contains('/'));
     Ok(direct.map(|(file, text)| (base(file), Arc::clone(text))).collect())
 }
 
 /// A file of the workspace.
-pub(super) fn file(session: &Session<'_>, path: &str) -> Result<Arc<str>, Failure> {
+pub(super) fn read_file(session: &Session<'_>, path: &str) -> Result<Arc<str>, Failure> {
     let plain = path.strip_prefix("./").unwrap_or(path);
     let known = session.workspace().files.get(plain).cloned();
-    known.ok_or_else(|| Failure::text_of(format!("error reading {path}: no such file or directory")))
+    known.ok_or_else(|| Failure::client(format!("error reading {path}: no such file or directory")))
 }

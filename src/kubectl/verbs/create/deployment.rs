@@ -2,13 +2,12 @@
 
 use serde_json::{Value, json};
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::Kind;
 
-/// Its flags.
 pub const DEPLOYMENT_FLAGS: &[&str] = &[
     "+image",
     "r#replicas",
@@ -21,19 +20,15 @@ pub const DEPLOYMENT_FLAGS: &[&str] = &[
     ":template",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn deployment(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if !flags.has("image") {
-        return Err(Failure::text_of("required flag(s) \"image\" not set"));
+        return Err(Failure::client("required flag(s) \"image\" not set"));
     }
-    let name = name_of(flags, "create deployment")?;
+    let name = name_arg(flags, "create deployment")?;
     let command = flags.args.get(1..).unwrap_or_default();
     let images = flags.list("image");
     if images.len() > 1 && !command.is_empty() {
-        return Err(Failure::text_of("cannot specify multiple --image options and command"));
+        return Err(Failure::client("cannot specify multiple --image options and command"));
     }
     let mut containers: Vec<Value> = Vec::new();
     for image in images {
@@ -62,6 +57,6 @@ pub fn deployment(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failur
 fn container_name(image: &str) -> String {
     let base = image.rsplit('/').next().unwrap_or(image);
     let base = base.split([':', '@']).next().unwrap_or(base);
-    // kubectl adds five random letters to a name that it had to change; the name itself does as well here.
+    // The real kubectl also appends five random characters to a name that it sanitized.
     base.replace(['_', '.'], "-")
 }

@@ -4,7 +4,7 @@
 
 use serde_json::{Value, json};
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
@@ -25,16 +25,13 @@ pub const INGRESS_FLAGS: &[&str] = &[
 ];
 
 /// `kubectl create ingress`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn ingress(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create ingress")?;
+    let name = name_arg(flags, "create ingress")?;
     // A comma is part of a rule, so the list that was split at commas is put together again.
     let rules = rules_of(flags);
     let default = flags.text_or_empty("default-backend");
     if rules.is_empty() && default.is_empty() {
-        return Err(Failure::text_of(
+        return Err(Failure::client(
             "not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) \
              or a list of rules (which catch specific paths)",
         ));
@@ -44,13 +41,13 @@ pub fn ingress(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> 
         spec["ingressClassName"] = json!(class);
     }
     if !default.is_empty() {
-        let said = "default-backend should be in format servicename:serviceport";
-        spec["defaultBackend"] = backend(default).ok_or_else(|| Failure::text_of(said))?;
+        let message = "default-backend should be in format servicename:serviceport";
+        spec["defaultBackend"] = parse_backend(default).ok_or_else(|| Failure::client(message))?;
     }
     let (mut hosts, mut tls): (Vec<(String, Vec<Value>)>, Vec<Value>) = (Vec::new(), Vec::new());
     for rule in &rules {
-        let (host, path, secret) = parsed(rule).ok_or_else(|| {
-            Failure::text_of(format!(
+        let (host, path, secret) = parse_rule(rule).ok_or_else(|| {
+            Failure::client(format!(
                 "rule {rule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]"
             ))
         })?;
@@ -93,13 +90,13 @@ fn rules_of(flags: &Flags) -> Vec<String> {
 }
 
 /// Host, path with its backend, and the name of the TLS secret if there is one.
-fn parsed(rule: &str) -> Option<(String, Value, Option<String>)> {
-    let (place, rest) = rule.split_once('=')?;
+fn parse_rule(rule: &str) -> Option<(String, Value, Option<String>)> {
+    let (host_and_path, rest) = rule.split_once('=')?;
     let (service, tls) = match rest.split_once(',') {
         Some((service, tls)) => (service, Some(tls)),
         None => (rest, None),
     };
-    let (host, path) = place.split_once('/')?;
+    let (host, path) = host_and_path.split_once('/')?;
     let path = format!("/{path}");
     let (path, type_) = match path.strip_suffix('*') {
         Some(prefix) => (prefix.to_owned(), "Prefix"),
@@ -110,10 +107,10 @@ fn parsed(rule: &str) -> Option<(String, Value, Option<String>)> {
         Some("tls") => Some(String::new()),
         Some(other) => Some(other.strip_prefix("tls=")?.to_owned()),
     };
-    Some((host.to_owned(), json!({"path": path, "pathType": type_, "backend": backend(service)?}), secret))
+    Some((host.to_owned(), json!({"path": path, "pathType": type_, "backend": parse_backend(service)?}), secret))
 }
 
-fn backend(text: &str) -> Option<Value> {
+fn parse_backend(text: &str) -> Option<Value> {
     let (name, port) = text.split_once(':')?;
     let port = match port.parse::<i32>() {
         Ok(number) => json!({"number": number}),

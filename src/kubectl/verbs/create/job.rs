@@ -4,7 +4,7 @@
 
 use serde_json::{Value, json};
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::resources;
@@ -38,40 +38,37 @@ pub const CRON_JOB_FLAGS: &[&str] = &[
 ];
 
 /// `kubectl create job`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn job(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create job")?;
+    let name = name_arg(flags, "create job")?;
     let (image, from) = (flags.text_or_empty("image"), flags.text_or_empty("from"));
     if image.is_empty() == from.is_empty() {
-        return Err(Failure::text_of("either --image or --from must be specified"));
+        return Err(Failure::client("either --image or --from must be specified"));
     }
     let command = flags.args.get(1..).unwrap_or_default();
     if !command.is_empty() && !from.is_empty() {
-        return Err(Failure::text_of("cannot specify --from and command"));
+        return Err(Failure::client("cannot specify --from and command"));
     }
     let value = if from.is_empty() {
         json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name},
-            "spec": {"template": {"spec": pod(name, image, command, "Never")}}})
+            "spec": {"template": {"spec": pod_spec(name, image, command, "Never")}}})
     } else {
-        let parent = parent(session, from)?;
-        by_hand(name, &parent)
+        let parent = fetch_cron_job(session, from)?;
+        job_from_cron_job(name, &parent)
     };
     submit(session, flags, Kind::Job, value, Some("failed to create job"))
 }
 
 /// The CronJob that `--from` names.
-fn parent(session: &mut Session<'_>, from: &str) -> Result<CronJob, Failure> {
+fn fetch_cron_job(session: &mut Session<'_>, from: &str) -> Result<CronJob, Failure> {
     let (type_, name) = from.split_once('/').unwrap_or(("", from));
-    let not_one = || Failure::text_of("from must be an existing cronjob");
-    let kind = resources::kind(type_)?;
+    let not_cron_job = || Failure::client("from must be an existing cronjob");
+    let kind = resources::builtin_kind(type_)?;
     let object: Object = session.get(&ObjectKey::new(kind, session.namespace(), name))?;
-    object.get::<CronJob>().map(|job| (**job).clone()).ok_or_else(not_one)
+    object.get::<CronJob>().map(|job| (**job).clone()).ok_or_else(not_cron_job)
 }
 
-/// A Job as the CronJob would make it, marked as made by hand.
-fn by_hand(name: &str, parent: &CronJob) -> Value {
+/// A Job from the CronJob's template, annotated as manually instantiated.
+fn job_from_cron_job(name: &str, parent: &CronJob) -> Value {
     let template = &parent.spec.job_template;
     let meta = template.metadata.clone().unwrap_or_default();
     let mut annotations = json!({"cronjob.kubernetes.io/instantiate": "manual"});
@@ -87,7 +84,7 @@ fn by_hand(name: &str, parent: &CronJob) -> Value {
     json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": template.spec})
 }
 
-fn pod(name: &str, image: &str, command: &[String], restart: &str) -> Value {
+fn pod_spec(name: &str, image: &str, command: &[String], restart: &str) -> Value {
     let mut container = json!({"name": name, "image": image});
     if !command.is_empty() {
         container["command"] = json!(command);
@@ -96,19 +93,16 @@ fn pod(name: &str, image: &str, command: &[String], restart: &str) -> Value {
 }
 
 /// `kubectl create cronjob`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn cron_job(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let missing: Vec<String> =
         ["image", "schedule"].iter().filter(|flag| !flags.has(flag)).map(|flag| format!("{flag:?}")).collect();
     if !missing.is_empty() {
-        return Err(Failure::text_of(format!("required flag(s) {} not set", missing.join(", "))));
+        return Err(Failure::client(format!("required flag(s) {} not set", missing.join(", "))));
     }
-    let name = name_of(flags, "create cronjob")?;
+    let name = name_arg(flags, "create cronjob")?;
     let restart = flags.text("restart").unwrap_or("OnFailure");
     let command = flags.args.get(1..).unwrap_or_default();
-    let template = json!({"spec": pod(name, flags.text_or_empty("image"), command, restart)});
+    let template = json!({"spec": pod_spec(name, flags.text_or_empty("image"), command, restart)});
     let value = json!({"apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": name}, "spec": {
         "schedule": flags.text_or_empty("schedule"),
         "jobTemplate": {"metadata": {"name": name}, "spec": {"template": template}},

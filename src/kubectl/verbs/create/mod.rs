@@ -1,4 +1,4 @@
-//! `kubectl create`: from files, or from a few words for the commonest kinds.
+//! `kubectl create`: from files, or with a generator subcommand for common kinds.
 //!
 //! Source: `kubectl/pkg/cmd/create/`.
 
@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::manifests;
 use crate::output::{self, DryRun, Format};
-use crate::session::{Session, object_of};
+use crate::session::{Session, into_object};
 use podlab_apiserver::{Body, Verb};
 use podlab_model::Kind;
 use podlab_printers::manifest as printed;
@@ -37,7 +37,7 @@ pub use job::{CRON_JOB_FLAGS, JOB_FLAGS, cron_job, job};
 pub use namespace::namespace;
 pub use pod_disruption_budget::{BUDGET_FLAGS, budget};
 pub use priority_class::{PRIORITY_CLASS_FLAGS, priority_class};
-pub use quota::{QUOTA_FLAGS, amounts, quota};
+pub use quota::{QUOTA_FLAGS, parse_resource_list, quota};
 pub use rbac::{BINDING_FLAGS, CLUSTER_ROLE_FLAGS, ROLE_FLAGS, cluster_role, cluster_role_binding, role, role_binding};
 pub use secret::{DOCKER_FLAGS, TLS_FLAGS, docker_registry, generic, tls};
 pub use service::{SERVICE_FLAGS, cluster_ip, external_name, load_balancer, node_port};
@@ -67,29 +67,27 @@ pub const NAMED_FLAGS: &[&str] =
     &["o:output", "?dry-run=unchanged", "?validate=strict", "!save-config", ":field-manager", ":template"];
 
 /// `kubectl create -f`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    if let Some(word) = flags.args.first() {
-        return Err(Failure::usage("create", &format!("Unexpected args: [{word}]")));
+    if let Some(arg) = flags.args.first() {
+        return Err(Failure::usage("create", &format!("Unexpected args: [{arg}]")));
     }
-    if !manifests::are_named(flags) {
-        return Err(Failure::text_of("must specify one of -f and -k"));
+    if !manifests::has_file_flags(flags) {
+        return Err(Failure::client("must specify one of -f and -k"));
     }
-    for unknown in ["edit", "raw"] {
-        if flags.has(unknown) {
-            return Err(Failure::not_modelled(&format!("create --{unknown}")));
+    for unsupported in ["edit", "raw"] {
+        if flags.has(unsupported) {
+            return Err(Failure::not_modelled(&format!("create --{unsupported}")));
         }
     }
-    let (format, dry_run, validation) = (Format::of(flags)?, DryRun::of(flags)?, manifests::validation(flags)?);
+    let (format, dry_run, validation) =
+        (Format::from_flags(flags)?, DryRun::from_flags(flags)?, manifests::field_validation(flags)?);
     let (manifests, mut failures) = manifests::read(session, flags)?;
     if manifests.is_empty() && failures.is_empty() {
-        return Err(Failure::text_of("no objects passed to create"));
+        return Err(Failure::client("no objects passed to create"));
     }
     for manifest in manifests {
         let mut value = manifest.value;
-        if flags.yes("save-config") {
+        if flags.is_true("save-config") {
             value = with_last_applied(&value);
         }
         if dry_run != DryRun::Client {
@@ -98,21 +96,21 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             request.options.field_validation = validation;
             request.options.field_manager = Some("kubectl-create".into());
             match session.call(request.body(Body::Manifest(value))) {
-                Ok(response) => value = printed::value(&object_of(response)?),
+                Ok(response) => value = printed::value(&into_object(response)?),
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {
-                    failures.push(failure.from_source("creating", &manifest.source));
+                    failures.push(failure.with_source("creating", &manifest.source));
                     continue;
                 }
             }
         }
-        output::changed(session, &format, manifest.kind, &value, "created", dry_run)?;
+        output::print_changed(session, &format, manifest.kind, &value, "created", dry_run)?;
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
 /// The one name that a generator takes.
-fn name_of<'f>(flags: &'f Flags, command: &str) -> Result<&'f str, Failure> {
+fn name_arg<'f>(flags: &'f Flags, command: &str) -> Result<&'f str, Failure> {
     let count = flags.dash.unwrap_or(flags.args.len());
     match flags.args.first() {
         Some(name) if count == 1 => Ok(name),
@@ -120,53 +118,47 @@ fn name_of<'f>(flags: &'f Flags, command: &str) -> Result<&'f str, Failure> {
     }
 }
 
-/// Sends what a generator made, and prints what became of it.
+/// Creates a generated object and prints the result.
 ///
 /// # Errors
-/// The server's refusal, after `failing` if that is given: `failed to create quota`.
+/// The server's error, after `error_prefix` (such as `failed to create quota`) if there is one.
 pub fn submit(
     session: &mut Session<'_>,
     flags: &Flags,
     kind: Kind,
     value: Value,
-    failing: Option<&str>,
+    error_prefix: Option<&str>,
 ) -> Result<(), Failure> {
-    submit_as(session, flags, kind, value, failing, "created")
+    submit_as(session, flags, kind, value, error_prefix, "created")
 }
 
-/// [`submit`], told in other words than `created`.
-///
-/// # Errors
-/// As [`submit`].
+/// Like [`submit`], but prints `operation` instead of `created`.
 pub fn submit_as(
     session: &mut Session<'_>,
     flags: &Flags,
     kind: Kind,
     value: Value,
-    failing: Option<&str>,
-    done: &str,
+    error_prefix: Option<&str>,
+    operation: &str,
 ) -> Result<(), Failure> {
-    let value = make(session, flags, kind, value, failing)?;
-    output::changed(session, &Format::of(flags)?, kind, &value, done, DryRun::of(flags)?)
+    let value = create_object(session, flags, kind, value, error_prefix)?;
+    output::print_changed(session, &Format::from_flags(flags)?, kind, &value, operation, DryRun::from_flags(flags)?)
 }
 
-/// Creates it without a word; what came of it.
-///
-/// # Errors
-/// As [`submit`].
-pub fn make(
+/// Creates the object and returns it without printing it.
+pub fn create_object(
     session: &mut Session<'_>,
     flags: &Flags,
     kind: Kind,
     mut value: Value,
-    failing: Option<&str>,
+    error_prefix: Option<&str>,
 ) -> Result<Value, Failure> {
-    let dry_run = DryRun::of(flags)?;
-    Format::of(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
+    Format::from_flags(flags)?;
     if kind.is_namespaced() && flags.has("namespace") {
         value["metadata"]["namespace"] = json!(&*session.namespace());
     }
-    if flags.yes("save-config") {
+    if flags.is_true("save-config") {
         value = with_last_applied(&value);
     }
     if dry_run == DryRun::Client {
@@ -176,14 +168,14 @@ pub fn make(
     let namespace = if kind.is_namespaced() { session.namespace() } else { "".into() };
     let mut request = session.request(Verb::Create, kind, &namespace);
     request.options.dry_run = dry_run == DryRun::Server;
-    request.options.field_validation = manifests::validation(flags)?;
+    request.options.field_validation = manifests::field_validation(flags)?;
     request.options.field_manager = Some("kubectl-create".into());
-    let response = match (session.call(request.body(Body::Manifest(value))), failing) {
+    let response = match (session.call(request.body(Body::Manifest(value))), error_prefix) {
         (Ok(response), _) => response,
-        (Err(Failure::Refused(status)), Some(failing)) => {
-            return Err(Failure::text_of(format!("{failing}: {}", status.message)));
+        (Err(Failure::Server(status)), Some(error_prefix)) => {
+            return Err(Failure::client(format!("{error_prefix}: {}", status.message)));
         }
         (Err(failure), _) => return Err(failure),
     };
-    object_of(response).map(|object| printed::value(&object))
+    into_object(response).map(|object| printed::value(&object))
 }

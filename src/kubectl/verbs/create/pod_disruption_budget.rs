@@ -4,7 +4,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
@@ -25,37 +25,34 @@ pub const BUDGET_FLAGS: &[&str] = &[
 ];
 
 /// `kubectl create poddisruptionbudget`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn budget(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create poddisruptionbudget")?;
+    let name = name_arg(flags, "create poddisruptionbudget")?;
     let selector = flags.text_or_empty("selector");
     if selector.is_empty() {
-        return Err(Failure::text_of("a selector must be specified"));
+        return Err(Failure::client("a selector must be specified"));
     }
     let (min, max) = (flags.text_or_empty("min-available"), flags.text_or_empty("max-unavailable"));
-    let share = |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
+    let int_or_string = |text: &str| text.parse::<i32>().map_or_else(|_| json!(text), |number| json!(number));
     let mut spec = match (min, max) {
-        ("", "") => return Err(Failure::text_of("one of min-available or max-unavailable must be specified")),
-        ("", max) => json!({"maxUnavailable": share(max)}),
-        (min, "") => json!({"minAvailable": share(min)}),
-        _ => return Err(Failure::text_of("min-available and max-unavailable cannot be both specified")),
+        ("", "") => return Err(Failure::client("one of min-available or max-unavailable must be specified")),
+        ("", max) => json!({"maxUnavailable": int_or_string(max)}),
+        (min, "") => json!({"minAvailable": int_or_string(min)}),
+        _ => return Err(Failure::client("min-available and max-unavailable cannot be both specified")),
     };
-    let parsed = Selector::parse(selector).map_err(|error| Failure::text_of(error.to_string()))?;
-    spec["selector"] = typed(&parsed);
+    let parsed = Selector::parse(selector).map_err(|error| Failure::client(error.to_string()))?;
+    spec["selector"] = to_label_selector(&parsed);
     let value =
         json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name}, "spec": spec});
     submit(session, flags, Kind::PodDisruptionBudget, value, Some("failed to create poddisruptionbudgets"))
 }
 
-/// A selector as objects hold it. Source: `metav1.ParseToLabelSelector`.
-fn typed(selector: &Selector) -> Value {
+/// Source: `metav1.ParseToLabelSelector`.
+fn to_label_selector(selector: &Selector) -> Value {
     let (mut labels, mut expressions) = (Map::new(), Vec::new());
-    for one in selector.requirements() {
-        let operator = match one.operator() {
+    for requirement in selector.requirements() {
+        let operator = match requirement.operator() {
             Operator::Equals | Operator::DoubleEquals => {
-                labels.insert(one.key().to_owned(), json!(one.values().first()));
+                labels.insert(requirement.key().to_owned(), json!(requirement.values().first()));
                 continue;
             }
             Operator::Exists => "Exists",
@@ -63,9 +60,9 @@ fn typed(selector: &Selector) -> Value {
             Operator::NotIn | Operator::NotEquals => "NotIn",
             _ => "In",
         };
-        let mut expression = json!({"key": one.key(), "operator": operator});
-        if !one.values().is_empty() {
-            expression["values"] = json!(one.values());
+        let mut expression = json!({"key": requirement.key(), "operator": operator});
+        if !requirement.values().is_empty() {
+            expression["values"] = json!(requirement.values());
         }
         expressions.push(expression);
     }

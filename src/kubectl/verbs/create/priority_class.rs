@@ -2,13 +2,12 @@
 
 use serde_json::json;
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::Kind;
 
-/// Its flags.
 pub const PRIORITY_CLASS_FLAGS: &[&str] = &[
     "#value",
     "!global-default",
@@ -21,16 +20,12 @@ pub const PRIORITY_CLASS_FLAGS: &[&str] = &[
     ":field-manager",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn priority_class(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create priorityclass")?;
+    let name = name_arg(flags, "create priorityclass")?;
     let value = json!({
         "apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": name},
         "value": flags.number("value").unwrap_or(0),
-        "globalDefault": flags.yes("global-default"),
+        "globalDefault": flags.is_true("global-default"),
         "description": flags.text_or_empty("description"),
         "preemptionPolicy": flags.text("preemption-policy").unwrap_or("PreemptLowerPriority"),
     });

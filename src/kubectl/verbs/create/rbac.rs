@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::resources;
@@ -59,14 +59,11 @@ pub const BINDING_FLAGS: &[&str] = &[
 ];
 
 /// `kubectl create role`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create role")?;
+    let name = name_arg(flags, "create role")?;
     let verbs = verbs(flags)?;
     if flags.list("resource").is_empty() {
-        return Err(Failure::text_of("at least one resource must be specified"));
+        return Err(Failure::client("at least one resource must be specified"));
     }
     let rules = rules(session, flags, &verbs)?;
     let value =
@@ -75,17 +72,14 @@ pub fn role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 }
 
 /// `kubectl create clusterrole`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create clusterrole")?;
+    let name = name_arg(flags, "create clusterrole")?;
     let mut value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRole", "metadata": {"name": name}});
     let (urls, aggregation) = (flags.list("non-resource-url"), flags.list("aggregation-rule"));
     if !aggregation.is_empty() {
         if !flags.list("verb").is_empty() || !urls.is_empty() || !flags.list("resource").is_empty() {
-            let said = "aggregation rule must be specified without nonResourceURLs, resources or resourceNames";
-            return Err(Failure::text_of(said));
+            let message = "aggregation rule must be specified without nonResourceURLs, resources or resourceNames";
+            return Err(Failure::client(message));
         }
         let labels: BTreeMap<&str, &str> = aggregation.iter().filter_map(|pair| pair.split_once('=')).collect();
         value["rules"] = json!([]);
@@ -94,7 +88,7 @@ pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     }
     let verbs = verbs(flags)?;
     if flags.list("resource").is_empty() && urls.is_empty() {
-        return Err(Failure::text_of("one of resource or nonResourceURL must be specified"));
+        return Err(Failure::client("one of resource or nonResourceURL must be specified"));
     }
     let mut rules = rules(session, flags, &verbs)?;
     if !urls.is_empty() {
@@ -104,7 +98,7 @@ pub fn cluster_role(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
     submit(session, flags, Kind::ClusterRole, value, Some("failed to create clusterrole"))
 }
 
-/// The verbs that are asked for, each once; `*` stands for all.
+/// The deduplicated `--verb` values; `*` replaces all others.
 fn verbs(flags: &Flags) -> Result<Vec<&str>, Failure> {
     let mut verbs: Vec<&str> = Vec::new();
     for verb in flags.list("verb").into_iter().filter(|verb| !verb.is_empty()) {
@@ -115,20 +109,21 @@ fn verbs(flags: &Flags) -> Result<Vec<&str>, Failure> {
             verbs.push(verb);
         }
     }
-    if verbs.is_empty() { Err(Failure::text_of("at least one verb must be specified")) } else { Ok(verbs) }
+    if verbs.is_empty() { Err(Failure::client("at least one verb must be specified")) } else { Ok(verbs) }
 }
 
 /// One rule for each group of the resources that are named. Source: `generateResourcePolicyRules`.
 fn rules(session: &mut Session<'_>, flags: &Flags, verbs: &[&str]) -> Result<Vec<Value>, Failure> {
     let mut groups: BTreeMap<&'static str, Vec<String>> = BTreeMap::new();
-    for word in flags.list("resource") {
-        let (resource, part) = word.split_once('/').unwrap_or((word, ""));
+    for arg in flags.list("resource") {
+        let (resource, subresource) = arg.split_once('/').unwrap_or((arg, ""));
         if resource == "*" {
-            groups.entry("*").or_default().push(word.to_owned());
+            groups.entry("*").or_default().push(arg.to_owned());
             continue;
         }
-        let info = resources::any_kind(session, resource)?.info();
-        let name = if part.is_empty() { info.plural.to_owned() } else { format!("{}/{part}", info.plural) };
+        let info = resources::resolve_kind(session, resource)?.info();
+        let name =
+            if subresource.is_empty() { info.plural.to_owned() } else { format!("{}/{subresource}", info.plural) };
         let known = groups.entry(info.group).or_default();
         if !known.contains(&name) {
             known.push(name);
@@ -146,15 +141,12 @@ fn rules(session: &mut Session<'_>, flags: &Flags, verbs: &[&str]) -> Result<Vec
 }
 
 /// `kubectl create rolebinding`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create rolebinding")?;
+    let name = name_arg(flags, "create rolebinding")?;
     let role = match (flags.text_or_empty("clusterrole"), flags.text_or_empty("role")) {
         ("", role) if !role.is_empty() => json!({"apiGroup": GROUP, "kind": "Role", "name": role}),
         (role, "") if !role.is_empty() => json!({"apiGroup": GROUP, "kind": "ClusterRole", "name": role}),
-        _ => return Err(Failure::text_of("exactly one of clusterrole or role must be specified")),
+        _ => return Err(Failure::client("exactly one of clusterrole or role must be specified")),
     };
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "RoleBinding", "metadata": {"name": name},
         "roleRef": role, "subjects": subjects(flags)?});
@@ -162,14 +154,11 @@ pub fn role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fail
 }
 
 /// `kubectl create clusterrolebinding`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn cluster_role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create clusterrolebinding")?;
+    let name = name_arg(flags, "create clusterrolebinding")?;
     let role = flags.text_or_empty("clusterrole");
     if role.is_empty() {
-        return Err(Failure::text_of("clusterrole must be specified"));
+        return Err(Failure::client("clusterrole must be specified"));
     }
     let value = json!({"apiVersion": format!("{GROUP}/v1"), "kind": "ClusterRoleBinding", "metadata": {"name": name},
         "roleRef": {"apiGroup": GROUP, "kind": "ClusterRole", "name": role}, "subjects": subjects(flags)?});
@@ -177,17 +166,17 @@ pub fn cluster_role_binding(session: &mut Session<'_>, flags: &Flags) -> Result<
 }
 
 fn subjects(flags: &Flags) -> Result<Vec<Value>, Failure> {
-    let of = |kind: &'static str, flag: &str| -> Vec<Value> {
+    let subjects_of = |kind: &'static str, flag: &str| -> Vec<Value> {
         flags.list(flag).into_iter().map(|name| json!({"apiGroup": GROUP, "kind": kind, "name": name})).collect()
     };
-    let mut subjects = of("User", "user");
-    subjects.extend(of("Group", "group"));
-    for word in flags.list("serviceaccount") {
-        match word.split_once(':') {
+    let mut subjects = subjects_of("User", "user");
+    subjects.extend(subjects_of("Group", "group"));
+    for arg in flags.list("serviceaccount") {
+        match arg.split_once(':') {
             Some((namespace, name)) if !namespace.is_empty() && !name.is_empty() && !name.contains(':') => {
                 subjects.push(json!({"kind": "ServiceAccount", "name": name, "namespace": namespace}));
             }
-            _ => return Err(Failure::text_of("serviceaccount must be <namespace>:<name>")),
+            _ => return Err(Failure::client("serviceaccount must be <namespace>:<name>")),
         }
     }
     Ok(subjects)

@@ -6,13 +6,13 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Map, json};
 
-use super::{data, name_of, submit};
+use super::{data, name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::Kind;
 
-/// What stands where no registry is named.
+/// The default of `--docker-server`.
 const DOCKER_HUB: &str = "https://index.docker.io/v1/";
 
 /// Flags of `tls`.
@@ -33,46 +33,36 @@ pub const DOCKER_FLAGS: &[&str] = &[
 ];
 
 /// `kubectl create secret generic`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn generic(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create secret generic")?;
+    let name = name_arg(flags, "create secret generic")?;
     let data = data::read(session, flags, "Secret", name)?;
-    secret(session, flags, name, flags.text("type"), &data)
+    submit_secret(session, flags, name, flags.text("type"), &data)
 }
 
 /// `kubectl create secret tls`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn tls(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create secret tls")?;
-    let mut held = BTreeMap::new();
+    let name = name_arg(flags, "create secret tls")?;
+    let mut entries = BTreeMap::new();
     for (flag, key) in [("cert", "tls.crt"), ("key", "tls.key")] {
-        let Some(path) = flags.text(flag) else { return Err(Failure::text_of("key and cert must be specified")) };
-        let text = data::file(session, path).map_err(|_| {
-            Failure::text_of(format!("Cannot read file {path}, open {path}: no such file or directory"))
-        })?;
-        held.insert(key.to_owned(), text.to_string());
+        let Some(path) = flags.text(flag) else { return Err(Failure::client("key and cert must be specified")) };
+        let text = data::read_file(session, path)
+            .map_err(|_| Failure::client(format!("Cannot read file {path}, open {path}: no such file or directory")))?;
+        entries.insert(key.to_owned(), text.to_string());
     }
-    secret(session, flags, name, Some("kubernetes.io/tls"), &held)
+    submit_secret(session, flags, name, Some("kubernetes.io/tls"), &entries)
 }
 
 /// `kubectl create secret docker-registry`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn docker_registry(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create secret docker-registry")?;
+    let name = name_arg(flags, "create secret docker-registry")?;
     let (user, password) = (flags.text_or_empty("docker-username"), flags.text_or_empty("docker-password"));
     for (flag, value) in [("docker-username", user), ("docker-password", password)] {
         if value.is_empty() {
-            let said = format!(
+            let message = format!(
                 "either --from-file or the combination of --docker-username, --docker-password and --docker-server \
                                 is required; --{flag} is missing"
             );
-            return Err(Failure::text_of(said));
+            return Err(Failure::client(message));
         }
     }
     let mut login = format!("{{\"username\":{},\"password\":{}", json!(user), json!(password));
@@ -81,13 +71,13 @@ pub fn docker_registry(session: &mut Session<'_>, flags: &Flags) -> Result<(), F
     }
     login.push_str(&format!(",\"auth\":\"{}\"}}", STANDARD.encode(format!("{user}:{password}"))));
     let server = flags.text("docker-server").unwrap_or(DOCKER_HUB);
-    // Go writes the fields of a struct in their order, which is why this is no map.
+    // Built by hand to keep the field order of the Go struct.
     let config = format!("{{\"auths\":{{{}:{login}}}}}", json!(server));
-    let held = BTreeMap::from([(".dockerconfigjson".to_owned(), config)]);
-    secret(session, flags, name, Some("kubernetes.io/dockerconfigjson"), &held)
+    let entries = BTreeMap::from([(".dockerconfigjson".to_owned(), config)]);
+    submit_secret(session, flags, name, Some("kubernetes.io/dockerconfigjson"), &entries)
 }
 
-fn secret(
+fn submit_secret(
     session: &mut Session<'_>,
     flags: &Flags,
     name: &str,

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::{name_of, submit};
+use super::{name_arg, submit};
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::{Kind, names};
 
-/// Flags of all four.
+/// Flags of all `create service` subcommands.
 pub const SERVICE_FLAGS: &[&str] = &[
     "+tcp",
     ":clusterip",
@@ -22,47 +22,35 @@ pub const SERVICE_FLAGS: &[&str] = &[
 ];
 
 /// `kubectl create service clusterip`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn cluster_ip(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    service(session, flags, "clusterip", "ClusterIP")
+    submit_service(session, flags, "clusterip", "ClusterIP")
 }
 
 /// `kubectl create service nodeport`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn node_port(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    service(session, flags, "nodeport", "NodePort")
+    submit_service(session, flags, "nodeport", "NodePort")
 }
 
 /// `kubectl create service loadbalancer`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn load_balancer(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    service(session, flags, "loadbalancer", "LoadBalancer")
+    submit_service(session, flags, "loadbalancer", "LoadBalancer")
 }
 
 /// `kubectl create service externalname`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn external_name(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    service(session, flags, "externalname", "ExternalName")
+    submit_service(session, flags, "externalname", "ExternalName")
 }
 
-fn service(session: &mut Session<'_>, flags: &Flags, word: &str, type_: &str) -> Result<(), Failure> {
-    let name = name_of(flags, &format!("create service {word}"))?;
+fn submit_service(session: &mut Session<'_>, flags: &Flags, subcommand: &str, type_: &str) -> Result<(), Failure> {
+    let name = name_arg(flags, &format!("create service {subcommand}"))?;
     let ports = flags.list("tcp");
     let cluster_ip = flags.text_or_empty("clusterip");
     let external = flags.text_or_empty("external-name");
     if ports.is_empty() && cluster_ip != "None" && type_ != "ExternalName" {
-        return Err(Failure::text_of("at least one tcp port specifier must be provided"));
+        return Err(Failure::client("at least one tcp port specifier must be provided"));
     }
     if type_ == "ExternalName" && !names::dns1123_subdomain(external).is_empty() {
-        return Err(Failure::text_of(format!("invalid service external name {external}")));
+        return Err(Failure::client(format!("invalid service external name {external}")));
     }
     let node_port = flags.number("node-port").filter(|&port| port != 0);
     let ports = ports.into_iter().map(|spec| port(spec, node_port)).collect::<Result<Vec<_>, _>>()?;
@@ -84,11 +72,11 @@ fn service(session: &mut Session<'_>, flags: &Flags, word: &str, type_: &str) ->
 /// `80:8080` as a port of a Service.
 fn port(spec: &str, node_port: Option<i64>) -> Result<Value, Failure> {
     let (port, target) = spec.split_once(':').unwrap_or((spec, spec));
-    let wrong = |port: &str, why: &str| Failure::text_of(format!("strconv.ParseInt: parsing {port:?}: {why}"));
-    let number: i64 = port.parse().map_err(|_| wrong(port, "invalid syntax"))?;
-    let refused = names::port_number(number);
-    if !refused.is_empty() {
-        return Err(Failure::text_of(refused.join(",")));
+    let invalid = |port: &str, why: &str| Failure::client(format!("strconv.ParseInt: parsing {port:?}: {why}"));
+    let number: i64 = port.parse().map_err(|_| invalid(port, "invalid syntax"))?;
+    let errors = names::port_number(number);
+    if !errors.is_empty() {
+        return Err(Failure::client(errors.join(",")));
     }
     let target = match target.parse::<i64>() {
         Ok(number) => json!(number),

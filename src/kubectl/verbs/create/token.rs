@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::name_of;
+use super::name_arg;
 use crate::failure::Failure;
 use crate::flags::{self, Flags};
 use crate::output::{self, Format};
@@ -11,7 +11,6 @@ use podlab_apiserver::{Body, Payload, Subresource, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::Kind;
 
-/// Its flags.
 pub const TOKEN_FLAGS: &[&str] = &[
     "o:output",
     ":template",
@@ -22,25 +21,21 @@ pub const TOKEN_FLAGS: &[&str] = &[
     ":bound-object-uid",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn token(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let name = name_of(flags, "create token")?.to_owned();
-    let format = Format::of(flags)?;
+    let name = name_arg(flags, "create token")?.to_owned();
+    let format = Format::from_flags(flags)?;
     let spec = spec(flags)?;
     let request = session.request(Verb::Create, Kind::ServiceAccount, &session.namespace()).named(name);
     let body = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "TokenRequest", "metadata": {}, "spec": spec});
     let request = request.part(Subresource::Token).body(Body::Manifest(body));
     let response = match session.call(request) {
-        Err(Failure::Refused(status)) => {
-            return Err(Failure::text_of(format!("failed to create token: {}", status.message)));
+        Err(Failure::Server(status)) => {
+            return Err(Failure::client(format!("failed to create token: {}", status.message)));
         }
         response => response?,
     };
     let Payload::Token(token) = response.payload else {
-        return Err(Failure::text_of("failed to create token: no token in server response"));
+        return Err(Failure::client("failed to create token: no token in server response"));
     };
     if !format.is_human() {
         return output::print(session, &format, Kind::ServiceAccount, &json!(token));
@@ -53,10 +48,12 @@ pub fn token(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
 fn spec(flags: &Flags) -> Result<Value, Failure> {
     let mut spec = json!({"audiences": flags.all("audience")});
     if let Some(text) = flags.text("duration") {
-        let span = flags::duration(text).filter(|span| *span == SimDuration::from_secs(span.as_secs()));
-        let span = span.ok_or_else(|| Failure::text_of("--duration cannot be expressed in units less than seconds"))?;
-        if span > SimDuration::ZERO {
-            spec["expirationSeconds"] = json!(span.as_secs());
+        let duration =
+            flags::parse_duration(text).filter(|duration| *duration == SimDuration::from_secs(duration.as_secs()));
+        let duration =
+            duration.ok_or_else(|| Failure::client("--duration cannot be expressed in units less than seconds"))?;
+        if duration > SimDuration::ZERO {
+            spec["expirationSeconds"] = json!(duration.as_secs());
         }
     }
     let text = |name: &str| flags.text_or_empty(&format!("bound-object-{name}"));
@@ -65,16 +62,16 @@ fn spec(flags: &Flags) -> Result<Value, Failure> {
         for (value, flag) in [(name, "name"), (uid, "uid")] {
             if !value.is_empty() {
                 let message = format!("--bound-object-{flag} can only be set if --bound-object-kind is provided");
-                return Err(Failure::text_of(message));
+                return Err(Failure::client(message));
             }
         }
         return Ok(spec);
     }
     if !matches!(kind, "Node" | "Pod" | "Secret") {
-        return Err(Failure::text_of("supported --bound-object-kind values are Node, Pod, Secret"));
+        return Err(Failure::client("supported --bound-object-kind values are Node, Pod, Secret"));
     }
     if name.is_empty() {
-        return Err(Failure::text_of("--bound-object-name is required if --bound-object-kind is provided"));
+        return Err(Failure::client("--bound-object-name is required if --bound-object-kind is provided"));
     }
     spec["boundObjectRef"] = json!({"kind": kind, "apiVersion": "v1", "name": name});
     if !uid.is_empty() {

@@ -1,4 +1,4 @@
-//! What is left to do when the Pods are where they belong; and the way back.
+//! Cleanup, renaming and rollback for `kubectl rolling-update`.
 //!
 //! Source: `cleanupWithClients`, `Rename`, `AbortRollingUpdate`, `FindSourceController`.
 
@@ -9,33 +9,33 @@ use podlab_engine::SimDuration;
 use podlab_model::Kind;
 use podlab_printers::manifest as printed;
 
-use super::controller::{Controller, DESIRED, ORIGINAL, SOURCE};
-use super::{Cleanup, Pace};
+use super::controller::{Controller, DESIRED_REPLICAS_ANNOTATION, ORIGINAL_REPLICAS_ANNOTATION, SOURCE_ID_ANNOTATION};
+use super::{Cleanup, Timing};
 
-/// How often a renaming looks whether the old name is free, and for how long.
-const LOOK: SimDuration = SimDuration::from_secs(5);
-/// How long a renaming waits for the old name.
-const PATIENCE: SimDuration = SimDuration::from_secs(60);
-/// What `wait.Poll` says.
+const RENAME_POLL_INTERVAL: SimDuration = SimDuration::from_secs(5);
+const RENAME_TIMEOUT: SimDuration = SimDuration::from_secs(60);
+/// The error message of `wait.Poll`.
 const TIMED_OUT: &str = "timed out waiting for the condition";
 
-/// Takes the notes off the new controller and removes the old one.
+/// Removes the update annotations from the new controller and deletes the old one.
 pub(super) fn finish(
     session: &mut Session<'_>,
-    pace: &Pace,
+    timing: &Timing,
     old: &Controller,
     new: &Controller,
     cleanup: Cleanup,
 ) -> Result<(), Failure> {
-    let new = new.again(session)?.change(session, |new| new.forget(&[SOURCE, DESIRED]))?;
-    let late = session.now() + pace.timeout;
+    let new = new.refetch(session)?.update_with_retries(session, |new| {
+        new.remove_annotations(&[SOURCE_ID_ANNOTATION, DESIRED_REPLICAS_ANNOTATION])
+    })?;
+    let deadline = session.now() + timing.timeout;
     let new = loop {
-        session.sleep(pace.interval)?;
-        let present = new.again(session)?;
-        if present.is_settled(new.generation()) {
-            break present;
-        } else if session.now() >= late {
-            return Err(Failure::text_of(TIMED_OUT));
+        session.sleep(timing.poll_interval)?;
+        let current = new.refetch(session)?;
+        if current.has_desired_replicas(new.generation()) {
+            break current;
+        } else if session.now() >= deadline {
+            return Err(Failure::client(TIMED_OUT));
         }
     };
     if cleanup == Cleanup::Delete {
@@ -54,13 +54,13 @@ pub(super) fn rename(session: &mut Session<'_>, controller: &Controller, name: &
         Err(failure) if !failure.is(Reason::NotFound) => return Err(failure),
         _ => {}
     }
-    let late = session.now() + PATIENCE;
+    let deadline = session.now() + RENAME_TIMEOUT;
     loop {
-        session.sleep(LOOK)?;
-        match controller.again(session) {
+        session.sleep(RENAME_POLL_INTERVAL)?;
+        match controller.refetch(session) {
             Err(failure) if failure.is(Reason::NotFound) => break,
             Err(failure) => return Err(failure),
-            Ok(_) if session.now() >= late => return Err(Failure::text_of(TIMED_OUT)),
+            Ok(_) if session.now() >= deadline => return Err(Failure::client(TIMED_OUT)),
             Ok(_) => {}
         }
     }
@@ -69,32 +69,33 @@ pub(super) fn rename(session: &mut Session<'_>, controller: &Controller, name: &
     renamed.create(session).map(|_| ())
 }
 
-/// The controller that notes `name` as the one whose place it takes.
+/// The controller whose source annotation refers to `name`.
 pub(super) fn find_successor(session: &mut Session<'_>, name: &str) -> Result<Controller, Failure> {
     let namespace = session.namespace();
     let list = session.list(Kind::ReplicationController, &namespace, "", "")?;
-    let all = list.items.iter().map(|object| Controller::read(printed::value(object)));
-    let follows = |one: &Controller| one.annotation(SOURCE).is_some_and(|source| source.starts_with(name));
+    let all = list.items.iter().map(|object| Controller::from_value(printed::value(object)));
+    let follows =
+        |one: &Controller| one.annotation(SOURCE_ID_ANNOTATION).is_some_and(|source| source.starts_with(name));
     let none = || {
-        let said = format!("couldn't find a replication controller with source id == {namespace}/{name}");
-        Failure::text_of(said)
+        let message = format!("couldn't find a replication controller with source id == {namespace}/{name}");
+        Failure::client(message)
     };
     all.into_iter().find(follows).ok_or_else(none)
 }
 
-/// The way back: old and new change places.
-pub(super) fn reverse(
+/// Swaps the roles of the old and new controllers.
+pub(super) fn swap_for_rollback(
     session: &mut Session<'_>,
     old: Controller,
     new: Controller,
 ) -> Result<(Controller, Controller), Failure> {
     let (old, mut new) = (new, old);
-    let missing = || Failure::text_of(format!("couldn't find original replica count of {:?}", new.name()));
-    let original = new.annotation(ORIGINAL).ok_or_else(missing)?.to_owned();
+    let missing = || Failure::client(format!("couldn't find original replica count of {:?}", new.name()));
+    let original = new.annotation(ORIGINAL_REPLICAS_ANNOTATION).ok_or_else(missing)?.to_owned();
     session.line(&format!("Setting {:?} replicas to {original}", new.name()));
-    new.annotate(SOURCE, &old.source_id());
-    new.annotate(DESIRED, &original);
-    // kubectl does not look whether this worked; the next step does.
+    new.annotate(SOURCE_ID_ANNOTATION, &old.source_id());
+    new.annotate(DESIRED_REPLICAS_ANNOTATION, &original);
+    // kubectl ignores an error here; the next step notices it.
     let new = match new.update(session) {
         Err(Failure::Suspended) => return Err(Failure::Suspended),
         written => written.unwrap_or(new),

@@ -1,35 +1,35 @@
-//! A ReplicationController in a client's hands: read, changed, written back, again if somebody was faster.
+//! Client-side access to a ReplicationController, with updates that retry on conflict.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
 use crate::failure::Failure;
-use crate::session::{Session, object_of};
+use crate::session::{Session, into_object};
 use podlab_apiserver::{Body, DeleteOptions, Payload, Propagation, Reason, Subresource, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, ObjectKey};
 use podlab_printers::manifest as printed;
 
-/// Of which controller a new one takes the place: `NAME:UID`.
-pub(super) const SOURCE: &str = "kubectl.kubernetes.io/update-source-id";
-/// How many Pods a new controller shall have in the end.
-pub(super) const DESIRED: &str = "kubectl.kubernetes.io/desired-replicas";
-/// How many Pods a controller had before its update began.
-pub(super) const ORIGINAL: &str = "kubectl.kubernetes.io/original-replicas";
-/// Which controller takes the place of an old one.
-pub(super) const NEXT: &str = "kubectl.kubernetes.io/next-controller-id";
+/// On the new controller: `NAME:UID` of the one it replaces.
+pub(super) const SOURCE_ID_ANNOTATION: &str = "kubectl.kubernetes.io/update-source-id";
+/// On the new controller: its final replica count.
+pub(super) const DESIRED_REPLICAS_ANNOTATION: &str = "kubectl.kubernetes.io/desired-replicas";
+/// On the old controller: its replica count before the update.
+pub(super) const ORIGINAL_REPLICAS_ANNOTATION: &str = "kubectl.kubernetes.io/original-replicas";
+/// On the old controller: the name of its replacement.
+pub(super) const NEXT_CONTROLLER_ANNOTATION: &str = "kubectl.kubernetes.io/next-controller-id";
 
-/// How long a write rests after each conflict (`retry.DefaultBackoff`: 10 ms, five times as long each time).
-const RESTS: [SimDuration; 3] =
+/// `retry.DefaultBackoff`: 10 ms, multiplied by five after each conflict.
+const CONFLICT_BACKOFF: [SimDuration; 3] =
     [SimDuration::from_millis(10), SimDuration::from_millis(50), SimDuration::from_millis(250)];
 
-/// One, as it was read last.
+/// A ReplicationController as last read.
 #[derive(Clone, Debug)]
 pub(super) struct Controller(Value);
 
 impl Controller {
-    pub(super) fn read(value: Value) -> Self {
+    pub(super) fn from_value(value: Value) -> Self {
         Self(value)
     }
 
@@ -37,14 +37,12 @@ impl Controller {
         ObjectKey::new(Kind::ReplicationController, session.namespace(), name)
     }
 
-    /// Reads the one of that name.
     pub(super) fn get(session: &mut Session<'_>, name: &str) -> Result<Self, Failure> {
         let key = Self::key(session, name);
         session.get(&key).map(|object| Self(printed::value(&object)))
     }
 
-    /// Reads it again.
-    pub(super) fn again(&self, session: &mut Session<'_>) -> Result<Self, Failure> {
+    pub(super) fn refetch(&self, session: &mut Session<'_>) -> Result<Self, Failure> {
         Self::get(session, self.name())
     }
 
@@ -60,7 +58,7 @@ impl Controller {
         self.text("/metadata/name")
     }
 
-    /// What a successor writes down of it.
+    /// The value of [`SOURCE_ID_ANNOTATION`] on its replacement.
     pub(super) fn source_id(&self) -> String {
         format!("{}:{}", self.name(), self.text("/metadata/uid"))
     }
@@ -70,7 +68,7 @@ impl Controller {
     }
 
     /// All annotations as Go prints a map.
-    pub(super) fn annotations(&self) -> String {
+    pub(super) fn format_annotations(&self) -> String {
         let all = self.0["metadata"]["annotations"].as_object();
         let pairs =
             all.into_iter().flatten().map(|(key, value)| format!("{key}:{}", value.as_str().unwrap_or_default()));
@@ -81,7 +79,7 @@ impl Controller {
         self.0["metadata"]["annotations"][key] = json!(value);
     }
 
-    pub(super) fn forget(&mut self, keys: &[&str]) {
+    pub(super) fn remove_annotations(&mut self, keys: &[&str]) {
         let all = self.0["metadata"]["annotations"].as_object_mut();
         all.into_iter().for_each(|all| all.retain(|key, _| !keys.contains(&key.as_str())));
     }
@@ -94,12 +92,11 @@ impl Controller {
         self.0["spec"]["replicas"] = json!(replicas);
     }
 
-    /// Whether it leaves open how many Pods it wants.
-    pub(super) fn wants_default(&self) -> bool {
+    pub(super) fn is_replicas_unset(&self) -> bool {
         self.0.pointer("/spec/replicas").is_none_or(Value::is_null)
     }
 
-    /// The Pods that are its own: as its selector says, or as its template's labels do where it has none.
+    /// The selector, which defaults to the template's labels.
     pub(super) fn selector(&self) -> BTreeMap<String, String> {
         let own = self.0.pointer("/spec/selector").filter(|selector| selector.is_object());
         let labels = own.or_else(|| self.0.pointer("/spec/template/metadata/labels")).and_then(Value::as_object);
@@ -107,11 +104,11 @@ impl Controller {
         labels.into_iter().flatten().map(|(key, value)| (key.clone(), text(value))).collect()
     }
 
-    pub(super) fn label_template(&mut self, key: &str, value: &str) {
+    pub(super) fn set_template_label(&mut self, key: &str, value: &str) {
         self.0["spec"]["template"]["metadata"]["labels"][key] = json!(value);
     }
 
-    pub(super) fn select(&mut self, key: &str, value: &str) {
+    pub(super) fn set_selector_label(&mut self, key: &str, value: &str) {
         self.0["spec"]["selector"][key] = json!(value);
     }
 
@@ -123,7 +120,6 @@ impl Controller {
         self.0.pointer_mut("/spec/template/spec/containers").and_then(Value::as_array_mut).map_or(&mut [], |all| all)
     }
 
-    /// The image of the first container.
     pub(super) fn first_image(&self) -> &str {
         self.text("/spec/template/spec/containers/0/image")
     }
@@ -133,8 +129,8 @@ impl Controller {
         self.0.to_string()
     }
 
-    /// Whether the cluster has done what it says (`ControllerHasDesiredReplicas`).
-    pub(super) fn is_settled(&self, generation: i64) -> bool {
+    /// Source: `ControllerHasDesiredReplicas`.
+    pub(super) fn has_desired_replicas(&self, generation: i64) -> bool {
         self.number("/status/observedGeneration") >= generation && self.number("/status/replicas") == self.replicas()
     }
 
@@ -142,7 +138,7 @@ impl Controller {
         self.number("/metadata/generation")
     }
 
-    /// Creates it, without what only a server gives.
+    /// Creates the controller, without its server-set fields.
     pub(super) fn create(&self, session: &mut Session<'_>) -> Result<Self, Failure> {
         let mut value = self.0.clone();
         if let Some(meta) = value["metadata"].as_object_mut() {
@@ -156,33 +152,36 @@ impl Controller {
         let namespace = session.namespace();
         let request = session.request(Verb::Create, Kind::ReplicationController, &namespace);
         let response = session.call(request.named(self.name()).body(Body::Manifest(value)))?;
-        object_of(response).map(|object| Self(printed::value(&object)))
+        into_object(response).map(|object| Self(printed::value(&object)))
     }
 
-    /// Writes it as it is.
     pub(super) fn update(&self, session: &mut Session<'_>) -> Result<Self, Failure> {
         let key = Self::key(session, self.name());
         let response = session.write(Verb::Update, &key, Body::Manifest(self.0.clone()), false)?;
-        object_of(response).map(|object| Self(printed::value(&object)))
+        into_object(response).map(|object| Self(printed::value(&object)))
     }
 
-    /// Changes it, and once more on what the server has if somebody was faster (`updateRcWithRetries`).
-    pub(super) fn change(self, session: &mut Session<'_>, change: impl Fn(&mut Self)) -> Result<Self, Failure> {
+    /// Applies `change` and updates; refetches and retries on conflict (`updateRcWithRetries`).
+    pub(super) fn update_with_retries(
+        self,
+        session: &mut Session<'_>,
+        change: impl Fn(&mut Self),
+    ) -> Result<Self, Failure> {
         let name = self.name().to_owned();
-        let mut present = self;
-        for rest in RESTS {
-            change(&mut present);
-            match present.update(session) {
-                Err(failure) if failure.is(Reason::Conflict) => session.sleep(rest)?,
-                done => return done,
+        let mut current = self;
+        for delay in CONFLICT_BACKOFF {
+            change(&mut current);
+            match current.update(session) {
+                Err(failure) if failure.is(Reason::Conflict) => session.sleep(delay)?,
+                result => return result,
             }
-            present = Self::get(session, &name)?;
+            current = Self::get(session, &name)?;
         }
-        change(&mut present);
-        present.update(session)
+        change(&mut current);
+        current.update(session)
     }
 
-    /// Deletes it; its Pods go with it, or are left alone.
+    /// `propagation` decides whether the Pods are deleted or orphaned.
     pub(super) fn delete(
         name: &str,
         session: &mut Session<'_>,
@@ -193,7 +192,7 @@ impl Controller {
         session.write(Verb::Delete, &key, body, false).map(|_| ())
     }
 
-    /// Asks for another number of Pods through `scale`.
+    /// Sets the replica count through the `scale` subresource.
     pub(super) fn scale(&self, session: &mut Session<'_>, replicas: i64) -> Result<(), Failure> {
         let count = i32::try_from(replicas).unwrap_or(i32::MAX);
         let key = Self::key(session, self.name());
@@ -201,15 +200,15 @@ impl Controller {
         session.call(request.part(Subresource::Scale).body(Body::Scale(count))).map(|_| ())
     }
 
-    /// Whether there are as many Pods as are wanted, and those are `replicas` (`scaleHasDesiredReplicas`).
-    pub(super) fn has(&self, session: &mut Session<'_>, replicas: i64) -> Result<bool, Failure> {
+    /// Whether both the desired and the actual count equal `replicas` (`scaleHasDesiredReplicas`).
+    pub(super) fn is_scaled_to(&self, session: &mut Session<'_>, replicas: i64) -> Result<bool, Failure> {
         let key = Self::key(session, self.name());
         let request = session.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
         match session.call(request.part(Subresource::Scale))?.payload {
             Payload::Scale(scale) => {
                 Ok(scale.spec_replicas == scale.status_replicas && i64::from(scale.status_replicas) == replicas)
             }
-            _ => Err(Failure::text_of("the server answered with something else than a scale")),
+            _ => Err(Failure::client("the server answered with something else than a scale")),
         }
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn revisions(
     set: &Object,
 ) -> Result<BTreeMap<i64, Arc<ControllerRevision>>, Failure> {
     let selector = Selector::from_typed(selector_of(set));
-    let selector = selector.map_err(|error| Failure::text_of(error.to_string()))?.to_string();
+    let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
     let list = session.list(Kind::ControllerRevision, set.namespace(), &selector, "")?;
     let uid = set.meta().uid();
     let owned = list.items.iter().filter_map(Object::get::<ControllerRevision>);
@@ -40,9 +40,9 @@ fn selector_of(set: &Object) -> Option<&LabelSelector> {
 }
 
 /// The set with the template of a revision.
-pub(super) fn applied(set: &Object, revision: &ControllerRevision) -> Value {
+pub(super) fn with_revision(set: &Object, revision: &ControllerRevision) -> Value {
     let mut value = printed::value(set);
-    if let Some(template) = kept(revision) {
+    if let Some(template) = stored_template(revision) {
         value["spec"]["template"] = template;
     }
     value
@@ -53,24 +53,21 @@ pub(super) fn applied(set: &Object, revision: &ControllerRevision) -> Value {
 /// # Errors
 /// When the revision holds none.
 pub(super) fn template_of(revision: &ControllerRevision) -> Result<PodTemplateSpec, Failure> {
-    kept(revision)
+    stored_template(revision)
         .and_then(|template| podlab_model::from_value(template).ok())
-        .ok_or_else(|| Failure::text_of(format!("unable to parse history {}", revision.metadata.name())))
+        .ok_or_else(|| Failure::client(format!("unable to parse history {}", revision.metadata.name())))
 }
 
-fn kept(revision: &ControllerRevision) -> Option<Value> {
+fn stored_template(revision: &ControllerRevision) -> Option<Value> {
     let mut template = revision.data.as_ref()?.0.pointer("/spec/template")?.clone();
     template.as_object_mut()?.remove("$patch");
     Some(template)
 }
 
-/// Puts an earlier template back; what is said of it.
-///
-/// # Errors
-/// In kubectl's words.
+/// Restores an earlier template and returns the result to print.
 pub(super) fn roll_back(session: &mut Session<'_>, flags: &Flags, set: &Object) -> Result<String, Failure> {
     let wanted = flags.number("to-revision").unwrap_or(0);
-    let unknown = || Failure::text_of(format!("unable to find specified revision {wanted} in history"));
+    let unknown = || Failure::client(format!("unable to find specified revision {wanted} in history"));
     if wanted < 0 {
         return Err(unknown());
     }
@@ -78,19 +75,19 @@ pub(super) fn roll_back(session: &mut Session<'_>, flags: &Flags, set: &Object) 
     let target = if wanted > 0 {
         revisions.get(&wanted).ok_or_else(unknown)?
     } else {
-        revisions.values().rev().nth(1).ok_or_else(|| Failure::text_of("no last revision to roll back to"))?
+        revisions.values().rev().nth(1).ok_or_else(|| Failure::client("no last revision to roll back to"))?
     };
-    let dry_run = DryRun::of(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     if dry_run == DryRun::Client {
         return Ok(pod_template(&template_of(target)?));
     }
-    if applied(set, target) == printed::value(set) {
+    if with_revision(set, target) == printed::value(set) {
         return Ok(format!("skipped rollback (current template already matches revision {wanted})"));
     }
     let patch = target.data.as_ref().map(|data| data.0.clone()).unwrap_or_default();
     change::send_patch(session, &set.key(), PatchType::Strategic, patch, dry_run).map_err(|failure| match failure {
         Failure::Suspended => Failure::Suspended,
-        failure => Failure::text_of(format!("failed restoring revision {wanted}: {}", failure.message())),
+        failure => Failure::client(format!("failed restoring revision {wanted}: {}", failure.message())),
     })?;
     Ok("rolled back".into())
 }

@@ -20,32 +20,27 @@ use podlab_printers::manifest as printed;
 use podlab_printers::tabwriter::{Spacing, align};
 
 use super::controller_revision;
-use super::revision::{Workload, revisions, targets};
+use super::revision::{Workload, fetch_targets, revisions};
 
-/// Its flags.
 pub const FLAGS: &[&str] = &["f+filename", "k:kustomize", "R!recursive", "l:selector", "#revision", "o:output"];
 
-/// Why a revision came to be, as people noted it.
+/// The annotation shown in the CHANGE-CAUSE column.
 const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let found = targets(session, flags)?;
-    Failure::all(found.failures)?;
+    let found = fetch_targets(session, flags)?;
+    Failure::aggregate(found.failures)?;
     let wanted = flags.number("revision").unwrap_or(0);
     if wanted < 0 {
-        return Err(Failure::text_of(format!("revision must be a positive integer: {wanted}")));
+        return Err(Failure::client(format!("revision must be a positive integer: {wanted}")));
     }
-    let format = Format::of(flags)?;
+    let format = Format::from_flags(flags)?;
     for item in &found.items {
         let history = history(session, &item.object)?;
-        let missing = || Failure::text_of("unable to find the specified revision");
+        let missing = || Failure::client("unable to find the specified revision");
         if !format.is_human() {
-            for (_, one) in history.iter().filter(|(number, _)| wanted == 0 || **number == wanted) {
-                output::print(session, &format, one.kind, &one.value)?;
+            for (_, revision) in history.iter().filter(|(number, _)| wanted == 0 || **number == wanted) {
+                output::print(session, &format, revision.kind, &revision.value)?;
             }
             continue;
         }
@@ -53,10 +48,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let text = if history.is_empty() {
             "\nNo rollout history found.".to_owned()
         } else if wanted > 0 {
-            let one = history.get(&wanted).ok_or_else(missing)?;
-            format!("with revision #{wanted}\n{}", pod_template(&one.template))
+            let revision = history.get(&wanted).ok_or_else(missing)?;
+            format!("with revision #{wanted}\n{}", pod_template(&revision.template))
         } else {
-            let row = |(number, one): (&i64, &Revision)| format!("{number}\t{}\n", one.cause);
+            let row = |(number, revision): (&i64, &Revision)| format!("{number}\t{}\n", revision.cause);
             let rows: String = history.iter().map(row).collect();
             format!("\n{}", align(&format!("REVISION\tCHANGE-CAUSE\n{rows}"), Spacing::DESCRIBE))
         };
@@ -65,7 +60,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     Ok(())
 }
 
-/// One revision, as it is told.
+/// An entry of the rollout history.
 struct Revision {
     kind: Kind,
     /// What `-o yaml` prints.
@@ -76,21 +71,27 @@ struct Revision {
 
 /// The revisions of an object, by number.
 fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, Revision>, Failure> {
-    if let Workload::Deployment(deployment) = Workload::of(object, "no history viewer has been implemented for {:?}")? {
-        let told = |set: Arc<ReplicaSet>| Revision {
+    if let Workload::Deployment(deployment) =
+        Workload::from_object(object, "no history viewer has been implemented for {:?}")?
+    {
+        let to_revision = |set: Arc<ReplicaSet>| Revision {
             kind: Kind::ReplicaSet,
             cause: change_cause(&set.metadata).to_owned(),
             template: template(&set),
             value: printed::value(&Object::ReplicaSet(set)),
         };
-        return Ok(revisions(session, deployment)?.into_iter().map(|(number, set)| (number, told(set))).collect());
+        return Ok(revisions(session, deployment)?
+            .into_iter()
+            .map(|(number, set)| (number, to_revision(set)))
+            .collect());
     }
-    let told = |(number, one): (i64, Arc<ControllerRevision>)| {
-        let cause = change_cause(&one.metadata).to_owned();
-        let (template, value) = (controller_revision::template_of(&one)?, controller_revision::applied(object, &one));
+    let to_revision = |(number, revision): (i64, Arc<ControllerRevision>)| {
+        let cause = change_cause(&revision.metadata).to_owned();
+        let (template, value) =
+            (controller_revision::template_of(&revision)?, controller_revision::with_revision(object, &revision));
         Ok((number, Revision { kind: object.kind(), value, cause, template }))
     };
-    controller_revision::revisions(session, object)?.into_iter().map(told).collect()
+    controller_revision::revisions(session, object)?.into_iter().map(to_revision).collect()
 }
 
 fn change_cause(metadata: &ObjectMeta) -> &str {

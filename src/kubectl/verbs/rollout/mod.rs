@@ -1,4 +1,4 @@
-//! `kubectl rollout`: how a Deployment, DaemonSet or StatefulSet comes from one template to the next.
+//! `kubectl rollout` for Deployments, DaemonSets and StatefulSets.
 
 mod controller_revision;
 mod history;

@@ -12,44 +12,38 @@ use crate::verbs::change;
 use podlab_model::apps::Deployment;
 use podlab_printers::manifest as printed;
 
-use super::revision::targets;
+use super::revision::fetch_targets;
 
 /// `kubectl rollout pause`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn pause(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    set(session, flags, true)
+    set_paused(session, flags, true)
 }
 
 /// `kubectl rollout resume`.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn resume(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    set(session, flags, false)
+    set_paused(session, flags, false)
 }
 
-fn set(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Result<(), Failure> {
-    let (done, already, unsupported) = if is_pause {
+fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Result<(), Failure> {
+    let (operation, already, unsupported) = if is_pause {
         ("paused", "is already paused", "pausing is not supported")
     } else {
         ("resumed", "is not paused", "resuming is not supported")
     };
-    let found = targets(session, flags)?;
+    let found = fetch_targets(session, flags)?;
     let mut failures = found.failures;
-    let (format, dry_run) = (Format::of(flags)?, DryRun::of(flags)?);
+    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     for item in &found.items {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
         let deployment = match item.object.get::<Deployment>() {
             Some(deployment) => deployment,
             None => {
-                failures.push(Failure::text_of(format!("{name} {unsupported}")));
+                failures.push(Failure::client(format!("{name} {unsupported}")));
                 continue;
             }
         };
         if (deployment.spec.as_ref().and_then(|spec| spec.paused) == Some(true)) == is_pause {
-            failures.push(Failure::text_of(format!("{name} {already}")));
+            failures.push(Failure::client(format!("{name} {already}")));
             continue;
         }
         let mut value = printed::value(&item.object);
@@ -58,14 +52,14 @@ fn set(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Result<(), F
         } else {
             value["spec"].as_object_mut().map(|spec| spec.remove("paused"));
         }
-        match change::send(session, &item.object, &value, dry_run) {
+        match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(patched) => {
                 let value = patched.unwrap_or(value);
-                output::changed(session, &format, item.object.kind(), &value, done, dry_run)?;
+                output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)?;
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(Failure::text_of(format!("failed to patch: {}", failure.message()))),
+            Err(failure) => failures.push(Failure::client(format!("failed to patch: {}", failure.message()))),
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }

@@ -1,34 +1,31 @@
-//! What has rollouts, and the revisions of a Deployment: its ReplicaSets, by number.
+//! The workloads that `kubectl rollout` supports, and a Deployment's revisions (its ReplicaSets).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::failure::Failure;
 use crate::flags::Flags;
-use crate::resources::{self, FoundAll};
+use crate::resources::{self, FetchResult};
 use crate::session::Session;
 use podlab_model::apps::{DaemonSet, Deployment, ReplicaSet, StatefulSet};
 use podlab_model::core::PodTemplateSpec;
 use podlab_model::{Kind, Meta, Object, Selector};
 
-/// Where a ReplicaSet and its Deployment keep the number.
+/// The annotation with the revision number, on ReplicaSets and Deployments.
 pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
 /// The label that tells ReplicaSets apart.
 const TEMPLATE_HASH: &str = "pod-template-hash";
 
-/// The objects that a rollout command means.
-///
-/// # Errors
-/// As [`resources::select`] and [`resources::fetch`].
-pub(super) fn targets(session: &mut Session<'_>, flags: &Flags) -> Result<FoundAll, Failure> {
+/// Fetches the objects that a rollout command selects.
+pub(super) fn fetch_targets(session: &mut Session<'_>, flags: &Flags) -> Result<FetchResult, Failure> {
     if flags.args.is_empty() && !flags.has("filename") && !flags.has("selector") {
-        return Err(Failure::text_of("required resource not specified"));
+        return Err(Failure::client("required resource not specified"));
     }
     let selection = resources::select(session, flags, &flags.args, true)?;
     resources::fetch(session, flags, selection)
 }
 
-/// Whose Pods are replaced by rollouts.
+/// A workload that supports rollouts.
 pub(super) enum Workload<'o> {
     /// Its revisions are ReplicaSets.
     Deployment(&'o Arc<Deployment>),
@@ -39,11 +36,8 @@ pub(super) enum Workload<'o> {
 }
 
 impl<'o> Workload<'o> {
-    /// The object as one of them.
-    ///
-    /// # Errors
-    /// `said` with the kind of the object, which has no rollouts.
-    pub(super) fn of(object: &'o Object, said: &str) -> Result<Self, Failure> {
+    /// For other kinds, fails with `error_template`, in which `{}` stands for the kind.
+    pub(super) fn from_object(object: &'o Object, error_template: &str) -> Result<Self, Failure> {
         match object {
             Object::Deployment(deployment) => Ok(Self::Deployment(deployment)),
             Object::DaemonSet(set) => Ok(Self::DaemonSet(set)),
@@ -51,7 +45,7 @@ impl<'o> Workload<'o> {
             _ => {
                 let info = object.kind().info();
                 let group = if info.group.is_empty() { String::new() } else { format!(".{}", info.group) };
-                Err(Failure::text_of(said.replace("{}", &format!("{}{group}", info.name))))
+                Err(Failure::client(error_template.replace("{}", &format!("{}{group}", info.name))))
             }
         }
     }
@@ -63,7 +57,7 @@ pub(super) fn revisions(
     deployment: &Deployment,
 ) -> Result<BTreeMap<i64, Arc<ReplicaSet>>, Failure> {
     let selector = Selector::from_typed(deployment.spec.as_ref().map(|spec| &spec.selector));
-    let selector = selector.map_err(|error| Failure::text_of(error.to_string()))?.to_string();
+    let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
     let list = session.list(Kind::ReplicaSet, deployment.metadata.namespace(), &selector, "")?;
     let uid = deployment.metadata.uid();
     let owned = list.items.iter().filter_map(Object::get::<ReplicaSet>);

@@ -4,60 +4,55 @@
 
 use crate::failure::Failure;
 use crate::flags::Flags;
-use crate::record::{Arrival, Handle};
+use crate::journal::{Arrival, Handle};
 use crate::session::Session;
 use podlab_apiserver::{WatchEvent, WatchEventKind};
 use podlab_engine::SimDuration;
 use podlab_model::apps::{DaemonSet, Deployment, StatefulSet};
 use podlab_model::{Meta, Object};
 
-use super::revision::{REVISION, Workload, targets};
+use super::revision::{REVISION, Workload, fetch_targets};
 
-const UNKNOWN: &str = "no status viewer has been implemented for {}";
+const UNSUPPORTED_KIND: &str = "no status viewer has been implemented for {}";
 const ROLLING_UPDATE: &str = "RollingUpdate";
 
-/// Its flags.
 pub const FLAGS: &[&str] =
     &["f+filename", "k:kustomize", "R!recursive", "l:selector", "w!watch", "#revision", "~timeout"];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let found = targets(session, flags)?;
-    Failure::all(found.failures)?;
+    let found = fetch_targets(session, flags)?;
+    Failure::aggregate(found.failures)?;
     if found.items.is_empty() {
         let namespace = session.namespace();
         session.err_line(&format!("No resources found in {namespace} namespace."));
     }
     for item in &found.items {
-        Workload::of(&item.object, UNKNOWN)?;
-        follow(session, flags, &item.object)?;
+        Workload::from_object(&item.object, UNSUPPORTED_KIND)?;
+        watch_rollout(session, flags, &item.object)?;
     }
     Ok(())
 }
 
-fn follow(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<(), Failure> {
-    let timeout = flags.span("timeout").filter(|span| *span != SimDuration::ZERO);
+fn watch_rollout(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<(), Failure> {
+    let timeout = flags.duration("timeout").filter(|duration| *duration != SimDuration::ZERO);
     let deadline = session.deadline(timeout);
     let fields = format!("metadata.name={}", object.name());
     let mut list = session.list(object.kind(), object.namespace(), "", &fields)?;
     loop {
         for object in &list.items {
-            if tell(session, flags, object)? {
+            if print_status(session, flags, object)? {
                 return Ok(());
             }
         }
         let watch = session.watch(object.kind(), object.namespace(), ["", &fields], Some(list.revision))?;
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
-        session.restore::<()>();
+        session.restore_checkpoint::<()>();
         loop {
             let (_, arrival) = session.next(&handles)?;
             match &*arrival {
                 Arrival::Timer => {
                     session.cancel(watch);
-                    return Err(Failure::text_of("timed out waiting for the condition"));
+                    return Err(Failure::client("timed out waiting for the condition"));
                 }
                 Arrival::Events(events) => {
                     if events
@@ -69,7 +64,7 @@ fn follow(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<(
                         session.cancel(watch);
                         return Ok(());
                     }
-                    session.save(&());
+                    session.save_checkpoint(&());
                 }
                 _ => break,
             }
@@ -80,30 +75,30 @@ fn follow(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<(
 
 fn on_event(session: &mut Session<'_>, flags: &Flags, event: &WatchEvent) -> Result<bool, Failure> {
     match event.kind {
-        WatchEventKind::Added | WatchEventKind::Modified => tell(session, flags, &event.object),
-        WatchEventKind::Deleted => Err(Failure::text_of("object has been deleted")),
+        WatchEventKind::Added | WatchEventKind::Modified => print_status(session, flags, &event.object),
+        WatchEventKind::Deleted => Err(Failure::client("object has been deleted")),
         WatchEventKind::Bookmark => Ok(false),
     }
 }
 
-/// Prints where the rollout stands; whether there is nothing more to wait for.
-fn tell(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<bool, Failure> {
-    let (line, is_done) = match Workload::of(object, UNKNOWN)? {
-        Workload::Deployment(deployment) => of_deployment(deployment, flags.number("revision"))?,
-        Workload::DaemonSet(set) => of_daemon_set(set)?,
-        Workload::StatefulSet(set) => of_stateful_set(set)?,
+/// Returns whether to stop watching.
+fn print_status(session: &mut Session<'_>, flags: &Flags, object: &Object) -> Result<bool, Failure> {
+    let (line, is_done) = match Workload::from_object(object, UNSUPPORTED_KIND)? {
+        Workload::Deployment(deployment) => deployment_status(deployment, flags.number("revision"))?,
+        Workload::DaemonSet(set) => daemon_set_status(set)?,
+        Workload::StatefulSet(set) => stateful_set_status(set)?,
     };
     session.line(&line);
-    Ok(is_done || !flags.not_no("watch"))
+    Ok(is_done || !flags.is_true_or_unset("watch"))
 }
 
-fn of_deployment(deployment: &Deployment, revision: Option<i64>) -> Result<(String, bool), Failure> {
+fn deployment_status(deployment: &Deployment, revision: Option<i64>) -> Result<(String, bool), Failure> {
     let name = deployment.metadata.name();
     if let Some(wanted) = revision.filter(|&wanted| wanted > 0) {
         let running: i64 = deployment.metadata.annotation(REVISION).and_then(|text| text.parse().ok()).unwrap_or(0);
         if wanted != running {
-            let said = format!("desired revision ({wanted}) is different from the running revision ({running})");
-            return Err(Failure::text_of(said));
+            let message = format!("desired revision ({wanted}) is different from the running revision ({running})");
+            return Err(Failure::client(message));
         }
     }
     let status = deployment.status.clone().unwrap_or_default();
@@ -113,7 +108,7 @@ fn of_deployment(deployment: &Deployment, revision: Option<i64>) -> Result<(Stri
     let conditions = status.conditions.unwrap_or_default();
     let progressing = conditions.iter().find(|condition| condition.type_ == "Progressing");
     if progressing.is_some_and(|condition| condition.reason.as_deref() == Some("ProgressDeadlineExceeded")) {
-        return Err(Failure::text_of(format!("deployment {name:?} exceeded its progress deadline")));
+        return Err(Failure::client(format!("deployment {name:?} exceeded its progress deadline")));
     }
     let count = |value: Option<i32>| value.unwrap_or(0);
     let (updated, available, all) =
@@ -131,16 +126,15 @@ fn of_deployment(deployment: &Deployment, revision: Option<i64>) -> Result<(Stri
     })
 }
 
-/// The error of a set whose Pods are replaced by hand.
-fn only_rolling() -> Failure {
-    Failure::text_of(format!("rollout status is only available for {ROLLING_UPDATE} strategy type"))
+fn unsupported_strategy_error() -> Failure {
+    Failure::client(format!("rollout status is only available for {ROLLING_UPDATE} strategy type"))
 }
 
-fn of_daemon_set(set: &DaemonSet) -> Result<(String, bool), Failure> {
+fn daemon_set_status(set: &DaemonSet) -> Result<(String, bool), Failure> {
     let name = set.metadata.name();
     let strategy = set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref()?.type_.as_deref());
     if strategy != Some(ROLLING_UPDATE) {
-        return Err(only_rolling());
+        return Err(unsupported_strategy_error());
     }
     let status = set.status.clone().unwrap_or_default();
     if set.metadata.generation > status.observed_generation {
@@ -158,11 +152,11 @@ fn of_daemon_set(set: &DaemonSet) -> Result<(String, bool), Failure> {
     })
 }
 
-fn of_stateful_set(set: &StatefulSet) -> Result<(String, bool), Failure> {
+fn stateful_set_status(set: &StatefulSet) -> Result<(String, bool), Failure> {
     let spec = set.spec.clone().unwrap_or_default();
     let strategy = spec.update_strategy.unwrap_or_default();
     if strategy.type_.as_deref() != Some(ROLLING_UPDATE) {
-        return Err(only_rolling());
+        return Err(unsupported_strategy_error());
     }
     let status = set.status.clone().unwrap_or_default();
     if status.observed_generation.unwrap_or(0) == 0 || set.metadata.generation > status.observed_generation {

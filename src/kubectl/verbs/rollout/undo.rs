@@ -1,4 +1,4 @@
-//! `kubectl rollout undo`: an earlier template becomes the present one.
+//! `kubectl rollout undo`: restores the Pod template of an earlier revision.
 //!
 //! Source: `kubectl/pkg/polymorphichelpers/rollback.go`.
 
@@ -20,14 +20,13 @@ use podlab_printers::describe::pod_template;
 use podlab_printers::manifest as printed;
 
 use super::controller_revision;
-use super::revision::{REVISION, Workload, revisions, targets, template_of, without_hash};
+use super::revision::{REVISION, Workload, fetch_targets, revisions, template_of, without_hash};
 
-/// Its flags.
 pub const FLAGS: &[&str] =
     &["f+filename", "k:kustomize", "R!recursive", "l:selector", "#to-revision", "o:output", "?dry-run=unchanged"];
 
 /// Annotations that belong to the Deployment and not to a revision.
-const KEPT: [&str; 6] = [
+const DEPLOYMENT_ANNOTATIONS: [&str; 6] = [
     LAST_APPLIED,
     REVISION,
     "deployment.kubernetes.io/revision-history",
@@ -36,12 +35,8 @@ const KEPT: [&str; 6] = [
     "deprecated.deployment.rollback.to",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let found = targets(session, flags)?;
+    let found = fetch_targets(session, flags)?;
     let mut failures = found.failures;
     for item in &found.items {
         let kind = item.object.kind();
@@ -53,7 +48,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                  apply' with your previous configuration file instead."
             ));
         }
-        let rolled = match Workload::of(&item.object, "no rollbacker has been implemented for {:?}") {
+        let rolled = match Workload::from_object(&item.object, "no rollbacker has been implemented for {:?}") {
             Ok(Workload::Deployment(deployment)) => roll_back(session, flags, deployment),
             Ok(Workload::DaemonSet(_) | Workload::StatefulSet(_)) => {
                 controller_revision::roll_back(session, flags, &item.object)
@@ -61,20 +56,27 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             Err(failure) => Err(failure),
         };
         match rolled {
-            Ok(done) => {
+            Ok(operation) => {
                 let value = printed::value(&item.object);
-                output::changed(session, &Format::of(flags)?, kind, &value, &done, DryRun::of(flags)?)?;
+                output::print_changed(
+                    session,
+                    &Format::from_flags(flags)?,
+                    kind,
+                    &value,
+                    &operation,
+                    DryRun::from_flags(flags)?,
+                )?;
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => failures.push(failure),
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
 fn roll_back(session: &mut Session<'_>, flags: &Flags, deployment: &Arc<Deployment>) -> Result<String, Failure> {
     let wanted = flags.number("to-revision").unwrap_or(0);
-    let unknown = || Failure::text_of(format!("unable to find specified revision {wanted} in history"));
+    let unknown = || Failure::client(format!("unable to find specified revision {wanted} in history"));
     if wanted < 0 {
         return Err(unknown());
     }
@@ -83,17 +85,17 @@ fn roll_back(session: &mut Session<'_>, flags: &Flags, deployment: &Arc<Deployme
     let target = if wanted > 0 {
         revisions.get(&wanted).ok_or_else(unknown)?
     } else {
-        let none = || Failure::text_of(format!("no rollout history found for deployment {name:?}"));
+        let none = || Failure::client(format!("no rollout history found for deployment {name:?}"));
         revisions.values().rev().nth(1).ok_or_else(none)?
     };
     let template = template_of(target);
-    let dry_run = DryRun::of(flags)?;
+    let dry_run = DryRun::from_flags(flags)?;
     if dry_run == DryRun::Client {
         return Ok(pod_template(target.spec.as_ref().and_then(|spec| spec.template.as_ref()).unwrap_or(&template)));
     }
     let spec = deployment.spec.clone().unwrap_or_default();
     if spec.paused == Some(true) {
-        return Err(Failure::text_of(
+        return Err(Failure::client(
             "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
         ));
     }
@@ -107,16 +109,18 @@ fn roll_back(session: &mut Session<'_>, flags: &Flags, deployment: &Arc<Deployme
     let key = podlab_model::Object::from(Arc::clone(deployment)).key();
     change::send_patch(session, &key, PatchType::Json, patch, dry_run).map_err(|failure| match failure {
         Failure::Suspended => Failure::Suspended,
-        failure => Failure::text_of(format!("failed restoring revision {wanted}: {}", failure.message())),
+        failure => Failure::client(format!("failed restoring revision {wanted}: {}", failure.message())),
     })?;
     Ok("rolled back".into())
 }
 
-/// The annotations of the revision, but those of the Deployment where they are its own.
+/// The revision's annotations, except that [`DEPLOYMENT_ANNOTATIONS`] keep their current values.
 fn annotations(deployment: &Deployment, target: &ReplicaSet) -> BTreeMap<String, String> {
-    let of = |meta: &podlab_model::metav1::ObjectMeta| meta.annotations.clone().unwrap_or_default();
-    let mut kept = of(&deployment.metadata);
-    kept.retain(|key, _| KEPT.contains(&key.as_str()));
-    kept.extend(of(&target.metadata).into_iter().filter(|(key, _)| !KEPT.contains(&key.as_str())));
-    kept
+    let annotations_of = |meta: &podlab_model::metav1::ObjectMeta| meta.annotations.clone().unwrap_or_default();
+    let mut merged = annotations_of(&deployment.metadata);
+    merged.retain(|key, _| DEPLOYMENT_ANNOTATIONS.contains(&key.as_str()));
+    merged.extend(
+        annotations_of(&target.metadata).into_iter().filter(|(key, _)| !DEPLOYMENT_ANNOTATIONS.contains(&key.as_str())),
+    );
+    merged
 }

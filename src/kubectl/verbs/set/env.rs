@@ -13,7 +13,6 @@ use crate::verbs::change;
 use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -33,14 +32,10 @@ pub const FLAGS: &[&str] = &[
     ":field-manager",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let (resources, pairs) = change::resources_and_pairs(&flags.args, "environment")?;
-    if resources.is_empty() && !manifests::are_named(flags) {
-        return Err(change::no_resources());
+    let (resources, pairs) = change::split_resources_and_pairs(&flags.args, "environment")?;
+    if resources.is_empty() && !manifests::has_file_flags(flags) {
+        return Err(change::no_resources_error());
     }
     let (mut set, mut removed) = (Vec::new(), Vec::new());
     for pair in pairs.iter().chain(flags.all("env")) {
@@ -50,34 +45,34 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
     }
     if set.iter().any(|variable| removed.iter().any(|name| variable["name"] == **name)) {
-        let said = "can not both modify and remove the same environment variable in the same command";
-        return Err(Failure::text_of(said));
+        let message = "can not both modify and remove the same environment variable in the same command";
+        return Err(Failure::client(message));
     }
     if let Some(source) = flags.text("from") {
-        set.extend(from(session, flags, source)?);
+        set.extend(env_from_source(session, flags, source)?);
     }
-    if !flags.yes("list") && set.is_empty() && removed.is_empty() {
-        return Err(Failure::text_of("at least one environment variable must be provided"));
+    if !flags.is_true("list") && set.is_empty() && removed.is_empty() {
+        return Err(Failure::client("at least one environment variable must be provided"));
     }
-    let found = change::targets(session, flags, resources)?;
+    let found = change::fetch_targets(session, flags, resources)?;
     let wanted = flags.text("containers").unwrap_or("*");
-    if flags.yes("list") {
+    if flags.is_true("list") {
         for item in &found.items {
-            list(session, &item.object, wanted);
+            print_env(session, &item.object, wanted);
         }
-        return Failure::all(found.failures);
+        return Failure::aggregate(found.failures);
     }
-    change::each(session, flags, found, "env updated", |value| update(value, wanted, &set, &removed, flags))
+    change::patch_each(session, flags, found, "env updated", |value| update(value, wanted, &set, &removed, flags))
 }
 
 /// Variables that take their values from the keys of a ConfigMap or Secret.
-fn from(session: &mut Session<'_>, flags: &Flags, source: &str) -> Result<Vec<Value>, Failure> {
+fn env_from_source(session: &mut Session<'_>, flags: &Flags, source: &str) -> Result<Vec<Value>, Failure> {
     let (word, name) = source.split_once('/').unwrap_or_default();
-    let kind = resources::kind(word)?;
+    let kind = resources::builtin_kind(word)?;
     let (reference, field) = match kind {
         Kind::ConfigMap => ("configMapKeyRef", "data"),
         Kind::Secret => ("secretKeyRef", "data"),
-        _ => return Err(Failure::text_of(format!("unsupported resource specified in --from: {source}"))),
+        _ => return Err(Failure::client(format!("unsupported resource specified in --from: {source}"))),
     };
     let namespace = session.namespace();
     let object = printed::value(&session.get(&ObjectKey::new(kind, namespace, name))?);
@@ -85,7 +80,7 @@ fn from(session: &mut Session<'_>, flags: &Flags, source: &str) -> Result<Vec<Va
     let keys = object.get(field).and_then(Value::as_object).into_iter().flatten().map(|(key, _)| key);
     let prefix = flags.text_or_empty("prefix");
     let variable = |key: &String| {
-        // Names of variables are in capitals, without the signs that keys may have.
+        // Variable names are upper case, with `_` for `.` and `-`.
         let plain = key.to_uppercase().replace(['.', '-'], "_");
         json!({"name": format!("{prefix}{plain}"), "valueFrom": {reference: {"name": name, "key": key}}})
     };
@@ -94,7 +89,7 @@ fn from(session: &mut Session<'_>, flags: &Flags, source: &str) -> Result<Vec<Va
 
 fn update(value: &mut Value, wanted: &str, set: &[Value], removed: &[String], flags: &Flags) -> Result<(), Failure> {
     let copy = value.clone();
-    let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec(&copy))?;
+    let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
     let mut found = false;
     for container in spec.get_mut("containers").and_then(Value::as_array_mut).into_iter().flatten() {
         if wanted != "*" && container["name"] != *wanted {
@@ -104,11 +99,11 @@ fn update(value: &mut Value, wanted: &str, set: &[Value], removed: &[String], fl
         let mut variables: Vec<Value> = container["env"].as_array().cloned().unwrap_or_default();
         for variable in set {
             match variables.iter_mut().find(|known| known["name"] == variable["name"]) {
-                Some(known) if flags.not_no("overwrite") => *known = variable.clone(),
+                Some(known) if flags.is_true_or_unset("overwrite") => *known = variable.clone(),
                 Some(_) => {
                     let name = variable["name"].as_str().unwrap_or_default();
                     let old = copy["metadata"]["name"].as_str().unwrap_or_default();
-                    return Err(Failure::text_of(format!(
+                    return Err(Failure::client(format!(
                         "'{name}' already has a value in {old}, and --overwrite is false"
                     )));
                 }
@@ -122,10 +117,10 @@ fn update(value: &mut Value, wanted: &str, set: &[Value], removed: &[String], fl
             container["env"] = json!(variables);
         }
     }
-    if found { Ok(()) } else { Err(Failure::text_of(format!("unable to find container named {wanted:?}"))) }
+    if found { Ok(()) } else { Err(Failure::client(format!("unable to find container named {wanted:?}"))) }
 }
 
-fn list(session: &mut Session<'_>, object: &Object, wanted: &str) {
+fn print_env(session: &mut Session<'_>, object: &Object, wanted: &str) {
     let mut value = printed::value(object);
     let title = format!("{} {}", object.kind().name(), object.name());
     let Some(spec) = change::pod_spec(&mut value) else { return };

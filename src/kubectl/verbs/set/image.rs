@@ -12,7 +12,6 @@ use crate::session::Session;
 use crate::verbs::change;
 use podlab_printers::manifest as printed;
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -25,51 +24,47 @@ pub const FLAGS: &[&str] = &[
     "!record",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let (resources, pairs) = change::resources_and_pairs(&flags.args, "image")?;
+    let (resources, pairs) = change::split_resources_and_pairs(&flags.args, "image")?;
     let mut images = Vec::new();
     for pair in pairs {
         let (name, image) = pair.split_once('=').filter(|(_, image)| !image.is_empty()).unwrap_or_default();
         if name.is_empty() {
-            return Err(Failure::text_of(format!("invalid image format: {pair}")));
+            return Err(Failure::client(format!("invalid image format: {pair}")));
         }
         images.push((name, image));
     }
-    if resources.is_empty() && !manifests::are_named(flags) {
-        return Err(change::no_resources());
+    if resources.is_empty() && !manifests::has_file_flags(flags) {
+        return Err(change::no_resources_error());
     }
     if images.is_empty() {
-        return Err(Failure::text_of("at least one image update is required"));
+        return Err(Failure::client("at least one image update is required"));
     }
-    let found = change::targets(session, flags, resources)?;
-    let (format, dry_run) = (Format::of(flags)?, DryRun::of(flags)?);
-    Failure::all(found.failures)?;
+    let found = change::fetch_targets(session, flags, resources)?;
+    let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
+    Failure::aggregate(found.failures)?;
     let mut failures = Vec::new();
     for item in &found.items {
         let mut value = printed::value(&item.object);
         // A container that is not there does not keep the others from being changed.
-        set(&mut value, &images, &mut failures);
-        match change::send(session, &item.object, &value, dry_run) {
+        set_images(&mut value, &images, &mut failures);
+        match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(None) => {}
             Ok(Some(value)) => {
-                output::changed(session, &format, item.object.kind(), &value, "image updated", dry_run)?;
+                output::print_changed(session, &format, item.object.kind(), &value, "image updated", dry_run)?;
             }
             Err(Failure::Suspended) => return Err(Failure::Suspended),
             Err(failure) => {
-                let said = format!("failed to patch image update to pod template: {}", failure.message());
-                failures.push(Failure::text_of(said));
+                let message = format!("failed to patch image update to pod template: {}", failure.message());
+                failures.push(Failure::client(message));
             }
         }
     }
-    Failure::all(failures)
+    Failure::aggregate(failures)
 }
 
-fn set(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Failure>) {
-    let Some(spec) = change::pod_spec(value) else { return failures.push(change::no_pod_spec(value)) };
+fn set_images(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Failure>) {
+    let Some(spec) = change::pod_spec(value) else { return failures.push(change::no_pod_spec_error(value)) };
     for (name, image) in images {
         let mut found = false;
         for list in ["initContainers", "containers"] {
@@ -81,7 +76,7 @@ fn set(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Failure>) 
             }
         }
         if !found {
-            failures.push(Failure::text_of(format!("error: unable to find container named {name:?}")));
+            failures.push(Failure::client(format!("error: unable to find container named {name:?}")));
         }
     }
 }

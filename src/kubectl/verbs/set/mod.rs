@@ -1,4 +1,4 @@
-//! `kubectl set`: changes of Pod templates that are made every day, and of a Service's selector.
+//! `kubectl set`: common edits of Pod templates and of a Service's selector.
 
 mod env;
 mod image;

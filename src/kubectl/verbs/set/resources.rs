@@ -9,7 +9,6 @@ use crate::flags::Flags;
 use crate::session::Session;
 use crate::verbs::{change, create};
 
-/// Its flags.
 pub const FLAGS: &[&str] = &[
     "f+filename",
     "k:kustomize",
@@ -25,30 +24,28 @@ pub const FLAGS: &[&str] = &[
     "!record",
 ];
 
-/// Runs it.
-///
-/// # Errors
-/// In kubectl's words.
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
-    let limits = create::amounts(flags.text_or_empty("limits"))?;
-    let requests = create::amounts(flags.text_or_empty("requests"))?;
+    let limits = create::parse_resource_list(flags.text_or_empty("limits"))?;
+    let requests = create::parse_resource_list(flags.text_or_empty("requests"))?;
     if limits.is_empty() && requests.is_empty() {
-        let said = "you must specify an update to requests or limits (in the form of --requests/--limits)";
-        return Err(Failure::text_of(said));
+        let message = "you must specify an update to requests or limits (in the form of --requests/--limits)";
+        return Err(Failure::client(message));
     }
-    let found = change::targets(session, flags, &flags.args)?;
+    let found = change::fetch_targets(session, flags, &flags.args)?;
     let wanted = flags.text("containers").unwrap_or("*");
-    change::each(session, flags, found, "resource requirements updated", |value| set(value, wanted, &limits, &requests))
+    change::patch_each(session, flags, found, "resource requirements updated", |value| {
+        set_resources(value, wanted, &limits, &requests)
+    })
 }
 
-fn set(
+fn set_resources(
     value: &mut Value,
     wanted: &str,
     limits: &Map<String, Value>,
     requests: &Map<String, Value>,
 ) -> Result<(), Failure> {
     let copy = value.clone();
-    let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec(&copy))?;
+    let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
     let mut found = false;
     for list in ["containers", "initContainers"] {
         for container in spec.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
@@ -64,5 +61,5 @@ fn set(
             }
         }
     }
-    if found { Ok(()) } else { Err(Failure::text_of(format!("error: unable to find container named {wanted}"))) }
+    if found { Ok(()) } else { Err(Failure::client(format!("error: unable to find container named {wanted}"))) }
 }

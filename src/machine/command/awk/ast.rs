@@ -1,13 +1,12 @@
-//! An awk program as a tree.
+//! The abstract syntax tree of an awk program.
 
-/// A program.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tree {
+pub(super) struct Program {
     pub(super) rules: Vec<(Pattern, Option<Vec<Statement>>)>,
     pub(super) functions: Vec<Function>,
 }
 
-/// A function of the program's own.
+/// A user-defined function.
 #[derive(Clone, Debug)]
 pub(super) struct Function {
     pub(super) name: String,
@@ -22,13 +21,12 @@ pub(super) enum Pattern {
     End,
     Always,
     When(Expression),
-    /// From a line to a line.
+    /// `first, last`
     Range(Expression, Expression),
 }
 
-/// What stands left of `=`.
 #[derive(Clone, Debug)]
-pub(super) enum Place {
+pub(super) enum Lvalue {
     Name(String),
     /// `$n`
     Field(Box<Expression>),
@@ -36,7 +34,7 @@ pub(super) enum Place {
     Element(String, Vec<Expression>),
 }
 
-/// Binary operators that look at both sides always.
+/// Binary operators that do not short-circuit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Operator {
     Add,
@@ -45,13 +43,13 @@ pub(super) enum Operator {
     Divide,
     Remainder,
     Power,
-    Join,
+    Concatenate,
     Less,
-    AtMost,
+    LessOrEqual,
     Equal,
-    Unequal,
+    NotEqual,
     Greater,
-    AtLeast,
+    GreaterOrEqual,
 }
 
 /// Where `getline` reads.
@@ -64,7 +62,7 @@ pub(super) enum Source {
 
 /// Where `print` writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Direction {
+pub(super) enum Redirection {
     /// `>`
     File,
     /// `>>`
@@ -73,20 +71,19 @@ pub(super) enum Direction {
     Command,
 }
 
-/// Something with a value.
 #[derive(Clone, Debug)]
 pub(super) enum Expression {
     Number(f64),
     Text(String),
-    /// `/…/`: alone it asks about the line.
-    Pattern(String),
-    Place(Place),
-    Assign(Place, Option<Operator>, Box<Expression>),
-    /// `i++` and its like.
-    Step {
-        place: Place,
+    /// `/…/`. On its own it matches against `$0`.
+    Regex(String),
+    Lvalue(Lvalue),
+    Assign(Lvalue, Option<Operator>, Box<Expression>),
+    /// `++` and `--`.
+    Increment {
+        place: Lvalue,
         by: f64,
-        is_before: bool,
+        is_prefix: bool,
     },
     Minus(Box<Expression>),
     Plus(Box<Expression>),
@@ -94,41 +91,39 @@ pub(super) enum Expression {
     Binary(Operator, Box<Expression>, Box<Expression>),
     And(Box<Expression>, Box<Expression>),
     Or(Box<Expression>, Box<Expression>),
-    Choice(Box<Expression>, Box<Expression>, Box<Expression>),
+    Conditional(Box<Expression>, Box<Expression>, Box<Expression>),
     Match {
         is_negated: bool,
         text: Box<Expression>,
         pattern: Box<Expression>,
     },
     /// `(i, j) in a`
-    Has(Vec<Expression>, String),
+    In(Vec<Expression>, String),
     Call(String, Vec<Expression>),
-    /// A function that awk brings along.
-    Known(&'static str, Vec<Expression>),
-    Getline(Source, Option<Place>),
+    Builtin(&'static str, Vec<Expression>),
+    Getline(Source, Option<Lvalue>),
     /// `(a, b)`
     Group(Vec<Expression>),
 }
 
-/// Something to do.
 #[derive(Clone, Debug)]
 pub(super) enum Statement {
     Expression(Expression),
     Print {
         values: Vec<Expression>,
         is_formatted: bool,
-        to: Option<(Direction, Expression)>,
+        to: Option<(Redirection, Expression)>,
     },
     If(Expression, Box<Statement>, Option<Box<Statement>>),
     While(Expression, Box<Statement>),
     Do(Box<Statement>, Expression),
     For {
-        first: Option<Box<Statement>>,
+        init: Option<Box<Statement>>,
         condition: Option<Expression>,
         step: Option<Box<Statement>>,
         body: Box<Statement>,
     },
-    ForIn(Place, String, Box<Statement>),
+    ForIn(Lvalue, String, Box<Statement>),
     Block(Vec<Statement>),
     Delete(String, Option<Vec<Expression>>),
     Next,

@@ -1,10 +1,10 @@
-//! From a tree to steps.
+//! Compiles awk rules and statements to bytecode.
 
-use super::ast::{Expression, Pattern, Place, Source, Statement, Tree};
-use super::operation::{Code, Entry, From, Operation, SPECIAL, Slot, Target};
+use super::ast::{Expression, Lvalue, Pattern, Program, Source, Statement};
+use super::bytecode::{Code, FunctionEntry, GetlineSource, Instruction, SPECIAL_VARIABLES, Slot, Target};
 use super::value::Value;
 
-/// A loop under way, with the jumps that still want to know where it goes on and where it ends.
+/// The unpatched `break` and `continue` jumps of a loop being compiled.
 #[derive(Default)]
 struct Loop {
     breaks: Vec<usize>,
@@ -13,70 +13,70 @@ struct Loop {
 
 pub(super) struct Compiler {
     pub(super) code: Code,
-    names: Vec<String>,
+    function_names: Vec<String>,
     locals: Vec<String>,
     loops: Vec<Loop>,
-    pub(super) problem: Option<String>,
+    pub(super) undefined_function: Option<String>,
 }
 
-/// Makes steps of a tree.
-///
 /// # Errors
-/// The name of a function that is not there.
-pub(super) fn compile(tree: &Tree) -> Result<Code, String> {
+/// The name of an undefined function.
+pub(super) fn compile(program: &Program) -> Result<Code, String> {
     let mut compiler = Compiler {
-        code: Code { globals: SPECIAL.map(str::to_owned).to_vec(), ..Code::default() },
-        names: tree.functions.iter().map(|function| function.name.clone()).collect(),
+        code: Code { globals: SPECIAL_VARIABLES.map(str::to_owned).to_vec(), ..Code::default() },
+        function_names: program.functions.iter().map(|function| function.name.clone()).collect(),
         locals: Vec::new(),
         loops: Vec::new(),
-        problem: None,
+        undefined_function: None,
     };
-    compiler.rules(tree, |pattern| matches!(pattern, Pattern::Begin));
-    compiler.put(Operation::Done);
+    compiler.rules(program, |pattern| matches!(pattern, Pattern::Begin));
+    compiler.emit(Instruction::Done);
     let is_rule = |pattern: &Pattern| !matches!(pattern, Pattern::Begin | Pattern::End);
-    if tree.rules.iter().any(|(pattern, _)| is_rule(pattern)) {
-        compiler.code.rules = Some(compiler.here());
-        compiler.rules(tree, is_rule);
-        compiler.put(Operation::Next);
+    if program.rules.iter().any(|(pattern, _)| is_rule(pattern)) {
+        compiler.code.rules = Some(compiler.next_address());
+        compiler.rules(program, is_rule);
+        compiler.emit(Instruction::Next);
     }
-    if tree.rules.iter().any(|(pattern, _)| matches!(pattern, Pattern::End)) {
-        compiler.code.end = Some(compiler.here());
-        compiler.rules(tree, |pattern| matches!(pattern, Pattern::End));
-        compiler.put(Operation::Done);
+    if program.rules.iter().any(|(pattern, _)| matches!(pattern, Pattern::End)) {
+        compiler.code.end = Some(compiler.next_address());
+        compiler.rules(program, |pattern| matches!(pattern, Pattern::End));
+        compiler.emit(Instruction::Done);
     }
-    for function in &tree.functions {
-        let entry = Entry { at: compiler.here(), parameters: function.parameters.len() };
+    for function in &program.functions {
+        let entry = FunctionEntry { address: compiler.next_address(), parameters: function.parameters.len() };
         compiler.code.functions.push(entry);
         compiler.locals.clone_from(&function.parameters);
         compiler.block(&function.body);
-        compiler.put(Operation::Push(Value::Unset));
-        compiler.put(Operation::Return);
+        compiler.emit(Instruction::Push(Value::Unset));
+        compiler.emit(Instruction::Return);
         compiler.locals.clear();
     }
-    // Whoever has nothing left to do comes here.
-    compiler.put(Operation::Done);
-    compiler.problem.map_or(Ok(compiler.code), Err)
+    // The interpreter jumps to this last instruction when it has no code to run.
+    compiler.emit(Instruction::Done);
+    compiler.undefined_function.map_or(Ok(compiler.code), Err)
 }
 
 impl Compiler {
-    fn here(&self) -> usize {
-        self.code.steps.len()
+    fn next_address(&self) -> usize {
+        self.code.instructions.len()
     }
 
-    pub(super) fn put(&mut self, step: Operation) -> usize {
-        self.code.steps.push(step);
-        self.here() - 1
+    pub(super) fn emit(&mut self, instruction: Instruction) -> usize {
+        self.code.instructions.push(instruction);
+        self.next_address() - 1
     }
 
-    /// Lets a jump that was put down earlier lead here.
-    pub(super) fn land(&mut self, jump: usize) {
-        let here = self.here();
-        self.aim(jump, here);
+    /// Points an earlier jump at the next instruction.
+    pub(super) fn patch_to_here(&mut self, jump: usize) {
+        let here = self.next_address();
+        self.patch_jump(jump, here);
     }
 
-    fn aim(&mut self, jump: usize, to: usize) {
-        if let Operation::Jump(at) | Operation::JumpIf(at) | Operation::JumpUnless(at) | Operation::WalkOn(at) =
-            &mut self.code.steps[jump]
+    fn patch_jump(&mut self, jump: usize, to: usize) {
+        if let Instruction::Jump(at)
+        | Instruction::JumpIf(at)
+        | Instruction::JumpUnless(at)
+        | Instruction::IterNext(at) = &mut self.code.instructions[jump]
         {
             *at = to;
         }
@@ -93,47 +93,47 @@ impl Compiler {
         }))
     }
 
-    pub(super) fn function(&mut self, name: &str) -> usize {
-        self.names.iter().position(|known| known == name).unwrap_or_else(|| {
-            self.problem.get_or_insert_with(|| name.to_owned());
+    pub(super) fn function_index(&mut self, name: &str) -> usize {
+        self.function_names.iter().position(|known| known == name).unwrap_or_else(|| {
+            self.undefined_function.get_or_insert_with(|| name.to_owned());
             0
         })
     }
 
-    fn rules(&mut self, tree: &Tree, applies: impl Fn(&Pattern) -> bool) {
-        for (pattern, body) in tree.rules.iter().filter(|(pattern, _)| applies(pattern)) {
+    fn rules(&mut self, program: &Program, applies: impl Fn(&Pattern) -> bool) {
+        for (pattern, body) in program.rules.iter().filter(|(pattern, _)| applies(pattern)) {
             let skip = match pattern {
                 Pattern::Begin | Pattern::End | Pattern::Always => None,
                 Pattern::When(condition) => {
-                    self.value(condition);
-                    Some(self.put(Operation::JumpUnless(0)))
+                    self.expression(condition);
+                    Some(self.emit(Instruction::JumpUnless(0)))
                 }
                 Pattern::Range(first, last) => Some(self.range(first, last)),
             };
             match body {
                 Some(body) => self.block(body),
-                None => drop(self.put(Operation::Print { count: 0, is_formatted: false, to: None })),
+                None => drop(self.emit(Instruction::Print { count: 0, is_formatted: false, to: None })),
             }
             if let Some(skip) = skip {
-                self.land(skip);
+                self.patch_to_here(skip);
             }
         }
     }
 
     /// Returns the jump over the body.
     fn range(&mut self, first: &Expression, last: &Expression) -> usize {
-        let number = self.code.ranges;
-        self.code.ranges += 1;
-        self.put(Operation::IsInside(number));
-        let inside = self.put(Operation::JumpIf(0));
-        self.value(first);
-        let skip = self.put(Operation::JumpUnless(0));
-        self.put(Operation::Enter(number, true));
-        self.land(inside);
-        self.value(last);
-        let goes_on = self.put(Operation::JumpUnless(0));
-        self.put(Operation::Enter(number, false));
-        self.land(goes_on);
+        let number = self.code.range_count;
+        self.code.range_count += 1;
+        self.emit(Instruction::IsInRange(number));
+        let inside = self.emit(Instruction::JumpIf(0));
+        self.expression(first);
+        let skip = self.emit(Instruction::JumpUnless(0));
+        self.emit(Instruction::SetInRange(number, true));
+        self.patch_to_here(inside);
+        self.expression(last);
+        let continue_at = self.emit(Instruction::JumpUnless(0));
+        self.emit(Instruction::SetInRange(number, false));
+        self.patch_to_here(continue_at);
         skip
     }
 
@@ -144,55 +144,55 @@ impl Compiler {
     fn statement(&mut self, statement: &Statement) {
         match statement {
             Statement::Expression(expression) => {
-                self.value(expression);
-                self.put(Operation::Drop);
+                self.expression(expression);
+                self.emit(Instruction::Pop);
             }
             Statement::Block(body) => self.block(body),
             Statement::Print { values, is_formatted, to } => {
-                values.iter().for_each(|value| self.value(value));
+                values.iter().for_each(|value| self.expression(value));
                 if let Some((_, name)) = to {
-                    self.value(name);
+                    self.expression(name);
                 }
                 let to = to.as_ref().map(|(direction, _)| *direction);
-                self.put(Operation::Print { count: values.len(), is_formatted: *is_formatted, to });
+                self.emit(Instruction::Print { count: values.len(), is_formatted: *is_formatted, to });
             }
             Statement::If(condition, yes, no) => {
-                self.value(condition);
-                let skip = self.put(Operation::JumpUnless(0));
+                self.expression(condition);
+                let skip = self.emit(Instruction::JumpUnless(0));
                 self.statement(yes);
                 if let Some(no) = no {
-                    let end = self.put(Operation::Jump(0));
-                    self.land(skip);
+                    let end = self.emit(Instruction::Jump(0));
+                    self.patch_to_here(skip);
                     self.statement(no);
-                    self.land(end);
+                    self.patch_to_here(end);
                 } else {
-                    self.land(skip);
+                    self.patch_to_here(skip);
                 }
             }
             Statement::While(..) | Statement::Do(..) | Statement::For { .. } | Statement::ForIn(..) => {
-                self.repeat(statement)
+                self.compile_loop(statement)
             }
-            Statement::Delete(list, None) => {
-                let list = self.slot(list);
-                self.put(Operation::Clear(list));
+            Statement::Delete(array, None) => {
+                let array = self.slot(array);
+                self.emit(Instruction::Clear(array));
             }
-            Statement::Delete(list, Some(place)) => {
+            Statement::Delete(array, Some(place)) => {
                 self.key(place);
-                let list = self.slot(list);
-                self.put(Operation::Delete(list));
+                let array = self.slot(array);
+                self.emit(Instruction::Delete(array));
             }
-            Statement::Next => drop(self.put(Operation::Next)),
-            Statement::NextFile => drop(self.put(Operation::NextFile)),
+            Statement::Next => drop(self.emit(Instruction::Next)),
+            Statement::NextFile => drop(self.emit(Instruction::NextFile)),
             Statement::Exit(value) => {
-                self.value_or_nothing(value.as_ref());
-                self.put(Operation::Exit);
+                self.value_or_unset(value.as_ref());
+                self.emit(Instruction::Exit);
             }
             Statement::Return(value) => {
-                self.value_or_nothing(value.as_ref());
-                self.put(Operation::Return);
+                self.value_or_unset(value.as_ref());
+                self.emit(Instruction::Return);
             }
             Statement::Break | Statement::Continue => {
-                let jump = self.put(Operation::Jump(0));
+                let jump = self.emit(Instruction::Jump(0));
                 if let Some(innermost) = self.loops.last_mut() {
                     let is_break = matches!(statement, Statement::Break);
                     if is_break { &mut innermost.breaks } else { &mut innermost.continues }.push(jump);
@@ -201,45 +201,45 @@ impl Compiler {
         }
     }
 
-    fn value_or_nothing(&mut self, value: Option<&Expression>) {
+    fn value_or_unset(&mut self, value: Option<&Expression>) {
         match value {
-            Some(value) => self.value(value),
-            None => drop(self.put(Operation::Push(Value::Unset))),
+            Some(value) => self.expression(value),
+            None => drop(self.emit(Instruction::Push(Value::Unset))),
         }
     }
 
-    fn repeat(&mut self, statement: &Statement) {
+    fn compile_loop(&mut self, statement: &Statement) {
         self.loops.push(Loop::default());
         match statement {
-            Statement::While(condition, body) => self.repeat_for(None, Some(condition), None, body),
-            Statement::For { first, condition, step, body } => {
-                self.repeat_for(first.as_deref(), condition.as_ref(), step.as_deref(), body);
+            Statement::While(condition, body) => self.compile_for(None, Some(condition), None, body),
+            Statement::For { init: first, condition, step, body } => {
+                self.compile_for(first.as_deref(), condition.as_ref(), step.as_deref(), body);
             }
             Statement::Do(body, condition) => {
-                let top = self.here();
+                let top = self.next_address();
                 self.statement(body);
-                let goes_on = self.here();
-                self.value(condition);
-                self.put(Operation::JumpIf(top));
-                self.end_loop(goes_on);
+                let continue_at = self.next_address();
+                self.expression(condition);
+                self.emit(Instruction::JumpIf(top));
+                self.end_loop(continue_at);
             }
-            Statement::ForIn(place, list, body) => {
-                let list = self.slot(list);
-                self.put(Operation::Walk(list));
-                let top = self.put(Operation::WalkOn(0));
+            Statement::ForIn(place, array, body) => {
+                let array = self.slot(array);
+                self.emit(Instruction::IterStart(array));
+                let top = self.emit(Instruction::IterNext(0));
                 self.store(place);
-                self.put(Operation::Drop);
+                self.emit(Instruction::Pop);
                 self.statement(body);
-                self.put(Operation::Jump(top));
+                self.emit(Instruction::Jump(top));
                 self.end_loop(top);
-                self.land(top);
-                self.put(Operation::EndWalk);
+                self.patch_to_here(top);
+                self.emit(Instruction::IterEnd);
             }
             _ => {}
         }
     }
 
-    fn repeat_for(
+    fn compile_for(
         &mut self,
         first: Option<&Statement>,
         condition: Option<&Expression>,
@@ -249,68 +249,68 @@ impl Compiler {
         if let Some(first) = first {
             self.statement(first);
         }
-        let top = self.here();
+        let top = self.next_address();
         let end = condition.map(|condition| {
-            self.value(condition);
-            self.put(Operation::JumpUnless(0))
+            self.expression(condition);
+            self.emit(Instruction::JumpUnless(0))
         });
         self.statement(body);
-        let goes_on = self.here();
+        let continue_at = self.next_address();
         if let Some(step) = step {
             self.statement(step);
         }
-        self.put(Operation::Jump(top));
-        self.end_loop(goes_on);
+        self.emit(Instruction::Jump(top));
+        self.end_loop(continue_at);
         if let Some(end) = end {
-            self.land(end);
+            self.patch_to_here(end);
         }
     }
 
-    fn end_loop(&mut self, goes_on: usize) {
+    fn end_loop(&mut self, continue_at: usize) {
         let Some(Loop { breaks, continues }) = self.loops.pop() else { return };
-        breaks.into_iter().for_each(|jump| self.land(jump));
-        continues.into_iter().for_each(|jump| self.aim(jump, goes_on));
+        breaks.into_iter().for_each(|jump| self.patch_to_here(jump));
+        continues.into_iter().for_each(|jump| self.patch_jump(jump, continue_at));
     }
 
     pub(super) fn key(&mut self, place: &[Expression]) {
-        place.iter().for_each(|part| self.value(part));
-        self.put(Operation::Key(place.len()));
+        place.iter().for_each(|part| self.expression(part));
+        self.emit(Instruction::JoinSubscripts(place.len()));
     }
 
-    /// What a place needs on the stack, and the place.
-    pub(super) fn target(&mut self, place: &Place) -> Target {
+    /// Emits the code that pushes the field number or array key of an lvalue.
+    pub(super) fn target(&mut self, place: &Lvalue) -> Target {
         match place {
-            Place::Name(name) => Target::Variable(self.slot(name)),
-            Place::Field(index) => {
-                self.value(index);
+            Lvalue::Name(name) => Target::Variable(self.slot(name)),
+            Lvalue::Field(index) => {
+                self.expression(index);
                 Target::Field
             }
-            Place::Element(list, key) => {
+            Lvalue::Element(array, key) => {
                 self.key(key);
-                Target::Element(self.slot(list))
+                Target::Element(self.slot(array))
             }
         }
     }
 
-    /// Writes the top into a plain variable.
-    fn store(&mut self, place: &Place) {
+    /// Stores the top of the stack in a plain variable.
+    fn store(&mut self, place: &Lvalue) {
         let target = self.target(place);
-        self.put(Operation::Store(target));
+        self.emit(Instruction::Store(target));
     }
 
-    pub(super) fn getline(&mut self, source: &Source, place: Option<&Place>) {
+    pub(super) fn getline(&mut self, source: &Source, place: Option<&Lvalue>) {
         let target = place.map(|place| self.target(place));
         let from = match source {
-            Source::Input => From::Input,
+            Source::Input => GetlineSource::Input,
             Source::File(name) => {
-                self.value(name);
-                From::File
+                self.expression(name);
+                GetlineSource::File
             }
             Source::Command(name) => {
-                self.value(name);
-                From::Command
+                self.expression(name);
+                GetlineSource::Command
             }
         };
-        self.put(Operation::Getline { from, target });
+        self.emit(Instruction::Getline { from, target });
     }
 }

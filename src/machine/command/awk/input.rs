@@ -1,59 +1,59 @@
-//! What a program reads: its files one after another, record by record.
+//! The main input of awk: reads the file operands in order, record by record.
 
 use std::sync::Arc;
 
-use super::operation::slot;
-use super::pattern::bytes_pattern;
-use super::record::Separator;
-use super::run::{Awk, Pause};
-use super::start::assignment;
-use super::streams::{Limit, Reader, open};
+use super::bytecode::slot;
+use super::interpreter::{Awk, Interrupt};
+use super::options::parse_assignment;
+use super::record::FieldSeparator;
+use super::regex_cache::compile_bytes_regex;
+use super::streams::{Reader, RecordSeparator, open};
 use super::value::Value;
 use crate::fs::Errno;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
-use crate::kernel::descriptor::Mode;
+use crate::kernel::descriptor::OpenMode;
 use crate::kernel::process::HostPid;
 
 impl Awk {
-    pub(super) fn separator(&mut self) -> Result<Separator, Pause> {
+    pub(super) fn field_separator(&mut self) -> Result<FieldSeparator, Interrupt> {
         let text = self.global_text(slot::FS);
-        self.separator_of(&text)
+        self.parse_field_separator(&text)
     }
 
-    pub(super) fn separator_of(&mut self, text: &Arc<str>) -> Result<Separator, Pause> {
+    pub(super) fn parse_field_separator(&mut self, text: &Arc<str>) -> Result<FieldSeparator, Interrupt> {
         let mut chars = text.chars();
         match (chars.next(), chars.next()) {
-            (Some(' '), None) => Ok(Separator::Blanks),
-            (Some(sign), None) if sign != '\\' => Ok(Separator::Sign(sign)),
-            _ => self.patterns.get(text, self.flavour).map(Separator::Pattern).map_err(Pause::Problem),
+            (Some(' '), None) => Ok(FieldSeparator::Whitespace),
+            (Some(delimiter), None) if delimiter != '\\' => Ok(FieldSeparator::Char(delimiter)),
+            _ => self.regexes.get(text, self.flavour).map(FieldSeparator::Regex).map_err(Interrupt::RuntimeError),
         }
     }
 
-    pub(super) fn limit(&mut self) -> Result<Limit, Pause> {
+    pub(super) fn record_separator(&mut self) -> Result<RecordSeparator, Interrupt> {
         let text = self.global_text(slot::RS);
         match text.as_bytes() {
-            [] => Ok(Limit::Paragraph),
-            [sign] => Ok(Limit::Sign(*sign)),
+            [] => Ok(RecordSeparator::Paragraph),
+            [delimiter] => Ok(RecordSeparator::Byte(*delimiter)),
             _ => {
-                if let Some((known, pattern)) = &self.record_end
+                if let Some((known, pattern)) = &self.record_separator_regex
                     && *known == text
                 {
-                    return Ok(Limit::Pattern(Arc::clone(pattern)));
+                    return Ok(RecordSeparator::Regex(Arc::clone(pattern)));
                 }
-                let pattern = Arc::new(bytes_pattern(&text, self.flavour).map_err(Pause::Problem)?);
-                self.record_end = Some((text, Arc::clone(&pattern)));
-                Ok(Limit::Pattern(pattern))
+                let pattern = Arc::new(compile_bytes_regex(&text, self.flavour).map_err(Interrupt::RuntimeError)?);
+                self.record_separator_regex = Some((text, Arc::clone(&pattern)));
+                Ok(RecordSeparator::Regex(pattern))
             }
         }
     }
 
     /// The next record of the main input, or none at its end.
-    pub(super) fn read_input(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<Arc<str>>, Pause> {
-        let limit = self.limit()?;
+    pub(super) fn read_input(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Option<Arc<str>>, Interrupt> {
+        let record_separator = self.record_separator()?;
         loop {
             if let Some(input) = &mut self.input {
-                if let Some(bytes) = input.record(&limit, kernel)? {
+                if let Some(bytes) = input.read_record(&record_separator, kernel)? {
                     return Ok(Some(String::from_utf8_lossy(&bytes).into()));
                 }
                 self.input = None;
@@ -65,14 +65,14 @@ impl Awk {
     }
 
     /// `nextfile`
-    pub(super) fn leave_file(&mut self) {
+    pub(super) fn skip_file(&mut self) {
         self.input = None;
     }
 
-    fn open_next(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<bool, Pause> {
+    fn open_next(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<bool, Interrupt> {
         let file = loop {
             match self.files.pop_front() {
-                Some(operand) => match assignment(&operand) {
+                Some(operand) => match parse_assignment(&operand) {
                     Some((name, value)) => self.assign(name, value),
                     None if operand.is_empty() => {}
                     None => break operand,
@@ -82,35 +82,35 @@ impl Awk {
             }
         };
         self.has_read = true;
-        let opened = open(&file, Mode::Read, host, kernel);
+        let opened = open(&file, OpenMode::Read, host, kernel);
         match opened {
             Ok(open) => {
-                self.input = Some(Reader::new(open, kernel.hold(host, open)));
+                self.input = Some(Reader::new(open, kernel.install_descriptor(host, open)));
                 self.stack[slot::FNR] = Value::Number(0.0);
                 self.stack[slot::FILENAME] =
-                    if file == "-" { Value::text_of("") } else { Value::text_of(file.as_str()) };
+                    if file == "-" { Value::from_text("") } else { Value::from_text(file.as_str()) };
                 Ok(true)
             }
             Err(error) => Err(self.cannot_open(&file, error)),
         }
     }
 
-    fn cannot_open(&mut self, file: &str, error: Errno) -> Pause {
+    fn cannot_open(&mut self, file: &str, error: Errno) -> Interrupt {
         match self.flavour {
-            Flavour::Gnu => Pause::Refusal(format!("cannot open {file} ({error})")),
-            Flavour::Busybox => Pause::Refusal(format!("{file}: {error}")),
+            Flavour::Gnu => Interrupt::OpenError(format!("cannot open {file} ({error})")),
+            Flavour::Busybox => Interrupt::OpenError(format!("{file}: {error}")),
         }
     }
 
-    /// A line has come: `$0`, `NR`, `FNR`.
-    pub(super) fn take_line(&mut self, line: Arc<str>) -> Result<(), Pause> {
-        let separator = self.separator()?;
-        let has_lines = self.global_text(slot::RS).is_empty();
-        self.record.set(line, separator, has_lines);
+    /// Sets `$0`.
+    pub(super) fn set_record(&mut self, line: Arc<str>) -> Result<(), Interrupt> {
+        let separator = self.field_separator()?;
+        let is_paragraph_mode = self.global_text(slot::RS).is_empty();
+        self.record.set(line, separator, is_paragraph_mode);
         Ok(())
     }
 
-    pub(super) fn count_line(&mut self, is_in_file: bool) {
+    pub(super) fn count_record(&mut self, is_in_file: bool) {
         self.stack[slot::NR] = Value::Number(self.stack[slot::NR].number() + 1.0);
         if is_in_file {
             self.stack[slot::FNR] = Value::Number(self.stack[slot::FNR].number() + 1.0);

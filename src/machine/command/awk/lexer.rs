@@ -1,26 +1,25 @@
-//! The words of an awk program.
+//! The awk lexer.
 
-/// A word.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
     Number(f64),
     Text(String),
     /// `/…/`
-    Pattern(String),
+    Regex(String),
     /// A variable or a function.
     Name(String),
-    /// A sign, a keyword, or a function that awk brings along.
-    Sign(&'static str),
+    /// Punctuation, a keyword, or a built-in function.
+    Symbol(&'static str),
     Newline,
     End,
 }
 
-/// A word, where it stands, and whether a parenthesis follows at once, as in a call.
+/// A token with its line number, and whether `(` follows immediately, as in a call.
 #[derive(Clone, Debug)]
-pub(super) struct Word {
+pub(super) struct Lexeme {
     pub(super) token: Token,
     pub(super) line: usize,
-    pub(super) is_called: bool,
+    pub(super) precedes_paren: bool,
 }
 
 const KEYWORDS: &[&str] = &[
@@ -28,43 +27,40 @@ const KEYWORDS: &[&str] = &[
     "nextfile", "exit", "return", "delete", "getline", "print", "printf",
 ];
 
-/// Functions that awk brings along.
-pub(super) const FUNCTIONS: &[&str] = &[
+pub(super) const BUILTINS: &[&str] = &[
     "length", "substr", "index", "split", "sub", "gsub", "match", "sprintf", "sin", "cos", "atan2", "exp", "log",
     "sqrt", "int", "rand", "srand", "tolower", "toupper", "system", "close", "fflush", "strftime", "systime",
 ];
 
-/// Signs, longer ones first.
-const SIGNS: &[&str] = &[
+/// Longest first.
+const PUNCTUATION: &[&str] = &[
     "&&", "||", "==", "!=", "<=", ">=", "++", "--", "+=", "-=", "*=", "/=", "%=", "^=", ">>", "!~", "{", "}", "(", ")",
     "[", "]", ";", ",", "+", "-", "*", "/", "%", "^", "!", "<", ">", "|", "?", ":", "~", "$", "=",
 ];
 
-/// Takes a program apart.
-///
 /// # Errors
-/// The line and the text that is no word.
-pub(super) fn words(text: &str) -> Result<Vec<Word>, (usize, String)> {
-    let mut lexer = Lexer { text, at: 0, line: 1, words: Vec::new() };
-    while lexer.next()? {}
+/// The line number and text of an invalid token.
+pub(super) fn tokenize(text: &str) -> Result<Vec<Lexeme>, (usize, String)> {
+    let mut lexer = Lexer { text, at: 0, line: 1, lexemes: Vec::new() };
+    while lexer.scan_token()? {}
     lexer.push(Token::End);
-    Ok(lexer.words)
+    Ok(lexer.lexemes)
 }
 
 struct Lexer<'t> {
     text: &'t str,
     at: usize,
     line: usize,
-    words: Vec<Word>,
+    lexemes: Vec<Lexeme>,
 }
 
 impl Lexer<'_> {
     fn push(&mut self, token: Token) {
-        let is_called = self.text[self.at..].starts_with('(');
-        self.words.push(Word { token, line: self.line, is_called });
+        let precedes_paren = self.text[self.at..].starts_with('(');
+        self.lexemes.push(Lexeme { token, line: self.line, precedes_paren });
     }
 
-    fn next(&mut self) -> Result<bool, (usize, String)> {
+    fn scan_token(&mut self) -> Result<bool, (usize, String)> {
         let rest = &self.text[self.at..];
         let Some(first) = rest.chars().next() else { return Ok(false) };
         match first {
@@ -80,12 +76,12 @@ impl Lexer<'_> {
             c if c.is_whitespace() => self.at += c.len_utf8(),
             '#' => self.at += rest.find('\n').unwrap_or(rest.len()),
             '"' => {
-                let text = self.quoted('"')?;
+                let text = self.scan_delimited('"')?;
                 self.push(Token::Text(unescape(&text)));
             }
             '/' if self.wants_operand() => {
-                let pattern = self.quoted('/')?;
-                self.push(Token::Pattern(pattern));
+                let pattern = self.scan_delimited('/')?;
+                self.push(Token::Regex(pattern));
             }
             c if c.is_ascii_digit() || (c == '.' && rest[1..].starts_with(|c: char| c.is_ascii_digit())) => {
                 let (number, length, _) = super::value::leading_number(rest);
@@ -96,34 +92,37 @@ impl Lexer<'_> {
                 let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
                 let name = &rest[..end];
                 self.at += end;
-                let known = KEYWORDS.iter().chain(FUNCTIONS).find(|known| **known == name);
-                self.push(known.map_or_else(|| Token::Name(name.to_owned()), |known| Token::Sign(known)));
+                let known = KEYWORDS.iter().chain(BUILTINS).find(|known| **known == name);
+                self.push(known.map_or_else(|| Token::Name(name.to_owned()), |known| Token::Symbol(known)));
             }
             other => {
-                let sign = SIGNS.iter().find(|sign| rest.starts_with(**sign)).ok_or((self.line, other.to_string()))?;
-                self.at += sign.len();
-                self.push(Token::Sign(sign));
+                let symbol = PUNCTUATION
+                    .iter()
+                    .find(|symbol| rest.starts_with(**symbol))
+                    .ok_or((self.line, other.to_string()))?;
+                self.at += symbol.len();
+                self.push(Token::Symbol(symbol));
             }
         }
         Ok(true)
     }
 
-    /// Whether a slash here begins a pattern, not a division.
+    /// Whether a slash here starts a regex rather than a division.
     fn wants_operand(&self) -> bool {
         !matches!(
-            self.words.last().map(|word| &word.token),
+            self.lexemes.last().map(|lexeme| &lexeme.token),
             Some(
                 Token::Number(_)
                     | Token::Text(_)
-                    | Token::Pattern(_)
+                    | Token::Regex(_)
                     | Token::Name(_)
-                    | Token::Sign(")" | "]" | "++" | "--")
+                    | Token::Symbol(")" | "]" | "++" | "--")
             )
         )
     }
 
-    /// What stands up to the next `end`, backslashes kept.
-    fn quoted(&mut self, end: char) -> Result<String, (usize, String)> {
+    /// Reads up to the next unescaped `end`, keeping backslashes.
+    fn scan_delimited(&mut self, end: char) -> Result<String, (usize, String)> {
         let body = &self.text[self.at + 1..];
         let (mut is_escaped, mut is_in_brackets) = (false, false);
         for (index, c) in body.char_indices() {
@@ -144,8 +143,8 @@ impl Lexer<'_> {
     }
 }
 
-/// Backslashes in a text: `\/` and `\"` are the signs themselves; what means nothing keeps its backslash.
+/// Interprets the escapes of a string literal, including `\/` and `\"`. Unknown escapes keep their backslash.
 pub(super) fn unescape(text: &str) -> String {
     let text = text.replace("\\\"", "\"").replace("\\/", "/").replace("\\\n", "");
-    crate::shell::escape::unescape_of(&text, false, false).0
+    crate::shell::escape::unescape_with(&text, false, false).0
 }

@@ -1,28 +1,29 @@
 //! `awk`: patterns, actions, fields, arrays, functions, `getline`, files and commands.
 //!
-//! A program is read into a tree, the tree into steps over a stack ([`operation`]), so that it can stop anywhere, cost processor time
-//! and wait for input like any other process. The texts are those of mawk 1.3.4 in images with GNU tools, and of busybox.
+//! A program is parsed into a syntax tree and compiled for a stack machine ([`bytecode`]), so that it can be suspended
+//! anywhere, use CPU time and wait for input like any other process. Messages are those of mawk 1.3.4 in images with GNU tools,
+//! otherwise those of busybox.
 //!
 //! **Not modelled.** What only gawk has (`gensub`, `asort`, `BEGINFILE`, `-i`), and `strftime` with another zone than UTC.
 
+mod array;
 mod ast;
+mod builtins;
+mod bytecode;
 mod compile;
-mod evaluate;
-mod function;
+mod compile_expression;
+mod execute;
 mod input;
+mod interpreter;
 mod lexer;
-mod list;
-mod operation;
+mod options;
 mod output;
 mod parse;
-mod pattern;
-mod precedence;
+mod parse_expression;
 mod record;
-mod run;
-mod start;
-mod step;
+mod regex_cache;
 mod streams;
 mod text;
 mod value;
 
-pub(super) use run::Awk;
+pub(super) use interpreter::Awk;

@@ -1,11 +1,11 @@
-//! `print`, `printf`, and how what was printed leaves.
+//! The `print` and `printf` statements of awk, and output flushing.
 
 use std::sync::Arc;
 
-use super::ast::Direction;
-use super::operation::slot;
-use super::run::{Awk, Pause};
-use super::text::filled;
+use super::ast::Redirection;
+use super::bytecode::slot;
+use super::interpreter::{Awk, Interrupt};
+use super::text::format_into;
 use super::value::Value;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
@@ -17,96 +17,97 @@ impl Awk {
         &mut self,
         count: usize,
         is_formatted: bool,
-        to: Option<Direction>,
+        to: Option<Redirection>,
         host: HostPid,
         kernel: &mut Kernel<'_>,
-    ) -> Result<(), Pause> {
+    ) -> Result<(), Interrupt> {
         let name = match to {
-            Some(direction) => {
-                let name = self.text(&self.below(0).clone());
-                if direction == Direction::Command && !self.streams.has(&name) {
-                    self.hand_on()?;
+            Some(redirection) => {
+                let name = self.text(&self.peek(0).clone());
+                if redirection == Redirection::Command && !self.streams.is_open(&name) {
+                    self.flush_stdout()?;
                 }
                 self.pop();
-                Some((direction, name))
+                Some((redirection, name))
             }
             None => None,
         };
         let values = self.stack.split_off(self.stack.len().saturating_sub(count));
         let text = if is_formatted {
-            self.formatted(&values, "printf").map_err(|(begun, problem)| {
-                self.printed.extend_from_slice(begun.as_bytes());
-                problem
+            self.sprintf(&values, "printf").map_err(|(partial, format_error)| {
+                self.stdout_buffer.extend_from_slice(partial.as_bytes());
+                format_error
             })?
         } else {
-            self.line_of(&values)
+            self.format_record(&values)
         };
-        self.made(&text)?;
+        self.charge_string(&text)?;
         match name {
-            None => self.printed.extend_from_slice(text.as_bytes()),
+            None => self.stdout_buffer.extend_from_slice(text.as_bytes()),
             Some((_, name)) if &*name == "/dev/stdout" || &*name == "-" => {
-                self.printed.extend_from_slice(text.as_bytes())
+                self.stdout_buffer.extend_from_slice(text.as_bytes())
             }
-            Some((direction, name)) => {
+            Some((redirection, name)) => {
                 let env = Arc::clone(&self.env);
-                if let Err(error) = self.streams.write(direction, &name, text.as_bytes(), &env, host, kernel) {
-                    return Err(Pause::Problem(match self.flavour {
+                if let Err(error) = self.streams.write(redirection, &name, text.as_bytes(), &env, host, kernel) {
+                    return Err(Interrupt::RuntimeError(match self.flavour {
                         Flavour::Gnu => format!("cannot open \"{name}\" for output"),
                         Flavour::Busybox => format!("can't open '{name}': {error}"),
                     }));
                 }
                 if &*name == "/dev/stderr" {
-                    self.look_up();
+                    self.request_flush();
                 }
             }
         }
         if self.flavour == Flavour::Busybox {
-            // It keeps nothing back.
-            self.look_up();
+            // busybox does not buffer output.
+            self.request_flush();
         }
         Ok(())
     }
 
-    fn line_of(&mut self, values: &[Value]) -> String {
+    fn format_record(&mut self, values: &[Value]) -> String {
         let end = self.global_text(slot::ORS);
         if values.is_empty() {
-            return format!("{}{end}", self.line());
+            return format!("{}{end}", self.record_text());
         }
-        let (between, format) = (self.global_text(slot::OFS), self.global_text(slot::OFMT));
+        let (separator, format) = (self.global_text(slot::OFS), self.global_text(slot::OFMT));
         let texts: Vec<Arc<str>> = values.iter().map(|value| value.text(self.flavour, &format)).collect();
-        texts.join(&*between) + &end
+        texts.join(&*separator) + &end
     }
 
     /// `printf` and `sprintf`; the first value is the format.
     ///
     /// # Errors
-    /// What was made before a value was missing, and the complaint.
-    pub(super) fn formatted(&self, values: &[Value], function: &str) -> Result<String, (String, Pause)> {
+    /// The output up to the missing argument, and the error.
+    pub(super) fn sprintf(&self, values: &[Value], function: &str) -> Result<String, (String, Interrupt)> {
         let Some((format, values)) = values.split_first() else { return Ok(String::new()) };
         let format = self.text(format);
-        let problem = || Pause::Problem(format!("not enough arguments passed to {function}(\"{format}\")"));
+        let format_error =
+            || Interrupt::RuntimeError(format!("not enough arguments passed to {function}(\"{format}\")"));
         let mut text = String::new();
-        match filled(&format, values, self.flavour, &self.global_text(slot::CONVFMT), &mut text) {
+        match format_into(&format, values, self.flavour, &self.global_text(slot::CONVFMT), &mut text) {
             Some(()) => Ok(text),
-            None => Err((text, problem())),
+            None => Err((text, format_error())),
         }
     }
 
-    /// What was printed has to be out before this step.
-    pub(super) fn hand_on(&self) -> Result<(), Pause> {
-        if self.printed.is_empty() { Ok(()) } else { Err(Pause::Wait(Step::Again)) }
+    /// Suspends the current instruction until buffered stdout has been written.
+    pub(super) fn flush_stdout(&self) -> Result<(), Interrupt> {
+        if self.stdout_buffer.is_empty() { Ok(()) } else { Err(Interrupt::Wait(Step::Exec)) }
     }
 
-    /// The end: what was printed goes out, what is open is closed, and who reads it may finish.
-    pub(super) fn close_all(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Pause> {
+    /// At exit: flushes, closes all streams and waits for piped commands.
+    pub(super) fn close_all(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Interrupt> {
         if self.flavour == Flavour::Busybox {
-            self.hand_on()?;
+            self.flush_stdout()?;
         }
         for name in self.streams.names() {
             self.streams.close(&name, host, kernel)?;
         }
-        // mawk hands on what it has kept back when everybody else is done.
-        self.hand_on()?;
-        Err(Pause::End)
+        // mawk flushes stdout only after the commands have finished.
+        self.flush_stdout()?;
+        Err(Interrupt::End)
     }
 }

@@ -1,61 +1,56 @@
-//! From words to rules, functions and statements.
+//! The awk parser for rules, functions and statements.
 
-use super::ast::{Direction, Expression, Function, Pattern, Place, Statement, Tree};
-use super::lexer::{Token, Word, words};
+use super::ast::{Expression, Function, Lvalue, Pattern, Program, Redirection, Statement};
+use super::lexer::{Lexeme, Token, tokenize};
 use crate::image::executable::Flavour;
 
-/// Where a program makes no sense.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Mistake {
+pub(super) struct SyntaxError {
     pub(super) line: usize,
-    /// The complaint of mawk.
+    /// mawk's message.
     pub(super) text: String,
 }
 
-/// What a statement belongs to.
+/// The construct that encloses a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Scope {
-    /// `BEGIN` and `END`.
-    Edge,
-    /// A rule for lines.
-    Line,
+    BeginOrEnd,
+    MainRule,
     Function,
 }
 
-/// So deep may statements and expressions stand in each other.
+/// The maximum nesting depth of statements and expressions.
 const DEPTH_MAX: usize = 60;
 
 pub(super) struct Parser {
-    words: Vec<Word>,
+    lexemes: Vec<Lexeme>,
     at: usize,
-    /// Whether it reads what `print` shows, outside of parentheses: there `>` names a file.
+    /// Set in the arguments of `print`, outside parentheses, where `>` is a redirection.
     pub(super) is_printing: bool,
     depth: usize,
     scope: Scope,
-    /// How many loops are around the statement.
-    loops: usize,
+    loop_depth: usize,
     flavour: Flavour,
 }
 
-pub(super) type Parsed<T> = Result<T, Mistake>;
+pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 
-/// Reads a program.
-///
 /// # Errors
-/// Its first mistake.
-pub(super) fn parse(text: &str, flavour: Flavour) -> Parsed<Tree> {
-    let words = words(text).map_err(|(line, near)| Mistake { line, text: unexpected(&near) })?;
-    let mut parser = Parser { words, at: 0, is_printing: false, depth: 0, scope: Scope::Edge, loops: 0, flavour };
-    let mut tree = Tree::default();
+/// The first syntax error.
+pub(super) fn parse(text: &str, flavour: Flavour) -> ParseResult<Program> {
+    let lexemes = tokenize(text).map_err(|(line, near)| SyntaxError { line, text: unexpected(&near) })?;
+    let mut parser =
+        Parser { lexemes, at: 0, is_printing: false, depth: 0, scope: Scope::BeginOrEnd, loop_depth: 0, flavour };
+    let mut program = Program::default();
     loop {
-        parser.skip_ends();
+        parser.skip_terminators();
         if *parser.peek() == Token::End {
-            return Ok(tree);
+            return Ok(program);
         }
-        if parser.take("function") || parser.take("func") {
-            tree.functions.push(parser.function()?);
+        if parser.eat("function") || parser.eat("func") {
+            program.functions.push(parser.function()?);
         } else {
-            tree.rules.push(parser.rule()?);
+            program.rules.push(parser.rule()?);
         }
     }
 }
@@ -66,60 +61,60 @@ fn unexpected(near: &str) -> String {
 
 impl Parser {
     pub(super) fn peek(&self) -> &Token {
-        &self.words[self.at].token
+        &self.lexemes[self.at].token
     }
 
     pub(super) fn peek_second(&self) -> &Token {
-        &self.words[(self.at + 1).min(self.words.len() - 1)].token
+        &self.lexemes[(self.at + 1).min(self.lexemes.len() - 1)].token
     }
 
-    pub(super) fn is_called(&self) -> bool {
-        self.words[self.at].is_called
+    pub(super) fn precedes_paren(&self) -> bool {
+        self.lexemes[self.at].precedes_paren
     }
 
     pub(super) fn next(&mut self) -> Token {
-        let token = self.words[self.at].token.clone();
-        self.at = (self.at + 1).min(self.words.len() - 1);
+        let token = self.lexemes[self.at].token.clone();
+        self.at = (self.at + 1).min(self.lexemes.len() - 1);
         token
     }
 
-    pub(super) fn sees(&self, sign: &str) -> bool {
-        matches!(self.peek(), Token::Sign(found) if *found == sign)
+    pub(super) fn is_at(&self, symbol: &str) -> bool {
+        matches!(self.peek(), Token::Symbol(found) if *found == symbol)
     }
 
-    pub(super) fn take(&mut self, sign: &str) -> bool {
-        let found = self.sees(sign);
+    pub(super) fn eat(&mut self, symbol: &str) -> bool {
+        let found = self.is_at(symbol);
         if found {
             self.next();
         }
         found
     }
 
-    pub(super) fn need(&mut self, sign: &str) -> Parsed<()> {
-        if self.take(sign) { Ok(()) } else { Err(self.mistake()) }
+    pub(super) fn expect_symbol(&mut self, symbol: &str) -> ParseResult<()> {
+        if self.eat(symbol) { Ok(()) } else { Err(self.syntax_error()) }
     }
 
-    pub(super) fn mistake(&self) -> Mistake {
+    pub(super) fn syntax_error(&self) -> SyntaxError {
         let near = match self.peek() {
             Token::Number(number) => number.to_string(),
             Token::Text(text) => format!("\"{text}\""),
-            Token::Pattern(text) => format!("/{text}/"),
+            Token::Regex(text) => format!("/{text}/"),
             Token::Name(name) => name.clone(),
-            Token::Sign(sign) => (*sign).to_owned(),
+            Token::Symbol(symbol) => (*symbol).to_owned(),
             Token::Newline => "end of line".to_owned(),
             Token::End => "end of file".to_owned(),
         };
-        self.wrong(unexpected(&near))
+        self.error_here(unexpected(&near))
     }
 
-    fn wrong(&self, text: String) -> Mistake {
-        Mistake { line: self.words[self.at].line, text }
+    fn error_here(&self, text: String) -> SyntaxError {
+        SyntaxError { line: self.lexemes[self.at].line, text }
     }
 
-    /// One level deeper; what is too deep is a mistake like any other.
-    pub(super) fn deeper<T>(&mut self, read: impl FnOnce(&mut Self) -> Parsed<T>) -> Parsed<T> {
+    /// Parses one nesting level deeper. Exceeding the limit is a syntax error.
+    pub(super) fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
         if self.depth >= DEPTH_MAX {
-            return Err(self.mistake());
+            return Err(self.syntax_error());
         }
         self.depth += 1;
         let read = read(self);
@@ -127,14 +122,14 @@ impl Parser {
         read
     }
 
-    pub(super) fn name(&mut self) -> Parsed<String> {
+    pub(super) fn name(&mut self) -> ParseResult<String> {
         match self.peek() {
             Token::Name(name) => {
                 let name = name.clone();
                 self.next();
                 Ok(name)
             }
-            _ => Err(self.mistake()),
+            _ => Err(self.syntax_error()),
         }
     }
 
@@ -144,205 +139,206 @@ impl Parser {
         }
     }
 
-    fn skip_ends(&mut self) {
-        while *self.peek() == Token::Newline || self.sees(";") {
+    fn skip_terminators(&mut self) {
+        while *self.peek() == Token::Newline || self.is_at(";") {
             self.next();
         }
     }
 
-    fn function(&mut self) -> Parsed<Function> {
+    fn function(&mut self) -> ParseResult<Function> {
         let name = self.name()?;
-        self.need("(")?;
+        self.expect_symbol("(")?;
         let mut parameters = Vec::new();
-        while !self.take(")") {
+        while !self.eat(")") {
             parameters.push(self.name()?);
-            if !self.sees(")") {
-                self.need(",")?;
+            if !self.is_at(")") {
+                self.expect_symbol(",")?;
                 self.skip_newlines();
             }
         }
         self.skip_newlines();
-        self.need("{")?;
+        self.expect_symbol("{")?;
         self.scope = Scope::Function;
         Ok(Function { name, parameters, body: self.body()? })
     }
 
-    fn rule(&mut self) -> Parsed<(Pattern, Option<Vec<Statement>>)> {
-        let pattern = if self.take("BEGIN") {
+    fn rule(&mut self) -> ParseResult<(Pattern, Option<Vec<Statement>>)> {
+        let pattern = if self.eat("BEGIN") {
             Pattern::Begin
-        } else if self.take("END") {
+        } else if self.eat("END") {
             Pattern::End
-        } else if self.sees("{") {
+        } else if self.is_at("{") {
             Pattern::Always
         } else {
             let first = self.expression()?;
-            if self.take(",") {
+            if self.eat(",") {
                 self.skip_newlines();
                 Pattern::Range(first, self.expression()?)
             } else {
                 Pattern::When(first)
             }
         };
-        if self.take("{") {
-            self.scope = if matches!(pattern, Pattern::Begin | Pattern::End) { Scope::Edge } else { Scope::Line };
+        if self.eat("{") {
+            self.scope =
+                if matches!(pattern, Pattern::Begin | Pattern::End) { Scope::BeginOrEnd } else { Scope::MainRule };
             return Ok((pattern, Some(self.body()?)));
         }
         match pattern {
-            Pattern::Begin | Pattern::End => Err(self.mistake()),
+            Pattern::Begin | Pattern::End => Err(self.syntax_error()),
             _ => Ok((pattern, None)),
         }
     }
 
     /// Statements up to the closing brace.
-    fn body(&mut self) -> Parsed<Vec<Statement>> {
+    fn body(&mut self) -> ParseResult<Vec<Statement>> {
         let mut body = Vec::new();
         loop {
-            self.skip_ends();
-            if self.take("}") {
+            self.skip_terminators();
+            if self.eat("}") {
                 return Ok(body);
             }
-            body.push(self.deeper(Self::statement)?);
+            body.push(self.nested(Self::statement)?);
         }
     }
 
-    /// The end of a simple statement: `;`, a new line, or the brace behind it.
-    fn end(&mut self) -> Parsed<()> {
-        if self.sees("}") || *self.peek() == Token::End || self.take(";") {
+    /// The end of a simple statement: `;`, a newline, or a closing brace.
+    fn expect_terminator(&mut self) -> ParseResult<()> {
+        if self.is_at("}") || *self.peek() == Token::End || self.eat(";") {
             return Ok(());
         }
         if *self.peek() != Token::Newline {
-            return Err(self.mistake());
+            return Err(self.syntax_error());
         }
         self.next();
         Ok(())
     }
 
-    /// The statement of a loop or a condition; it may stand on the next line, or be empty.
-    fn inner(&mut self) -> Parsed<Box<Statement>> {
+    /// The body of a loop or `if`. It may be on the next line, or empty.
+    fn substatement(&mut self) -> ParseResult<Box<Statement>> {
         self.skip_newlines();
-        if self.take(";") {
+        if self.eat(";") {
             return Ok(Box::new(Statement::Block(Vec::new())));
         }
-        self.deeper(Self::statement).map(Box::new)
+        self.nested(Self::statement).map(Box::new)
     }
 
-    /// The same of a loop, which may be left and begun anew.
-    fn repeated(&mut self) -> Parsed<Box<Statement>> {
-        self.loops += 1;
-        let body = self.inner();
-        self.loops -= 1;
+    /// A substatement in which `break` and `continue` are allowed.
+    fn loop_body(&mut self) -> ParseResult<Box<Statement>> {
+        self.loop_depth += 1;
+        let body = self.substatement();
+        self.loop_depth -= 1;
         body
     }
 
-    fn statement(&mut self) -> Parsed<Statement> {
-        if self.take("{") {
+    fn statement(&mut self) -> ParseResult<Statement> {
+        if self.eat("{") {
             return self.body().map(Statement::Block);
         }
-        if self.take("if") {
-            return self.choice();
+        if self.eat("if") {
+            return self.if_statement();
         }
-        if self.take("while") {
+        if self.eat("while") {
             let condition = self.condition()?;
-            return Ok(Statement::While(condition, self.repeated()?));
+            return Ok(Statement::While(condition, self.loop_body()?));
         }
-        if self.take("for") {
-            return self.loop_over();
+        if self.eat("for") {
+            return self.for_statement();
         }
-        if self.take("do") {
-            let body = self.repeated()?;
-            self.skip_ends();
-            self.need("while")?;
+        if self.eat("do") {
+            let body = self.loop_body()?;
+            self.skip_terminators();
+            self.expect_symbol("while")?;
             let condition = self.condition()?;
-            self.end()?;
+            self.expect_terminator()?;
             return Ok(Statement::Do(body, condition));
         }
-        let statement = self.simple()?;
-        self.end()?;
+        let statement = self.simple_statement()?;
+        self.expect_terminator()?;
         Ok(statement)
     }
 
-    fn condition(&mut self) -> Parsed<Expression> {
-        self.need("(")?;
+    fn condition(&mut self) -> ParseResult<Expression> {
+        self.expect_symbol("(")?;
         let condition = self.expression()?;
-        self.need(")")?;
+        self.expect_symbol(")")?;
         Ok(condition)
     }
 
-    fn choice(&mut self) -> Parsed<Statement> {
+    fn if_statement(&mut self) -> ParseResult<Statement> {
         let condition = self.condition()?;
-        let yes = self.inner()?;
+        let yes = self.substatement()?;
         let before = self.at;
-        self.skip_ends();
-        if self.take("else") {
-            return Ok(Statement::If(condition, yes, Some(self.inner()?)));
+        self.skip_terminators();
+        if self.eat("else") {
+            return Ok(Statement::If(condition, yes, Some(self.substatement()?)));
         }
         self.at = before;
         Ok(Statement::If(condition, yes, None))
     }
 
-    fn loop_over(&mut self) -> Parsed<Statement> {
-        self.need("(")?;
-        if let (Token::Name(name), Token::Sign("in")) = (self.peek().clone(), self.peek_second()) {
+    fn for_statement(&mut self) -> ParseResult<Statement> {
+        self.expect_symbol("(")?;
+        if let (Token::Name(name), Token::Symbol("in")) = (self.peek().clone(), self.peek_second()) {
             let before = self.at;
             self.next();
             self.next();
             if let Ok(list) = self.name()
-                && self.take(")")
+                && self.eat(")")
             {
-                return Ok(Statement::ForIn(Place::Name(name), list, self.repeated()?));
+                return Ok(Statement::ForIn(Lvalue::Name(name), list, self.loop_body()?));
             }
             self.at = before;
         }
-        let first = if self.sees(";") { None } else { Some(Box::new(self.simple()?)) };
-        self.need(";")?;
+        let first = if self.is_at(";") { None } else { Some(Box::new(self.simple_statement()?)) };
+        self.expect_symbol(";")?;
         self.skip_newlines();
-        let condition = if self.sees(";") { None } else { Some(self.expression()?) };
-        self.need(";")?;
+        let condition = if self.is_at(";") { None } else { Some(self.expression()?) };
+        self.expect_symbol(";")?;
         self.skip_newlines();
-        let step = if self.sees(")") { None } else { Some(Box::new(self.simple()?)) };
-        self.need(")")?;
-        Ok(Statement::For { first, condition, step, body: self.repeated()? })
+        let step = if self.is_at(")") { None } else { Some(Box::new(self.simple_statement()?)) };
+        self.expect_symbol(")")?;
+        Ok(Statement::For { init: first, condition, step, body: self.loop_body()? })
     }
 
-    /// What is wrong with a statement here that would be right elsewhere. busybox takes `next` anywhere.
-    fn misplaced(&self, sign: &str) -> Option<Mistake> {
-        let is_right = match sign {
-            "break" | "continue" => self.loops > 0,
-            "next" | "nextfile" => self.scope == Scope::Line || self.flavour == Flavour::Busybox,
+    /// The error for a keyword that is not allowed in this scope. busybox accepts `next` anywhere.
+    fn check_placement(&self, symbol: &str) -> Option<SyntaxError> {
+        let is_allowed = match symbol {
+            "break" | "continue" => self.loop_depth > 0,
+            "next" | "nextfile" => self.scope == Scope::MainRule || self.flavour == Flavour::Busybox,
             "return" => self.scope == Scope::Function,
             _ => true,
         };
-        (!is_right).then(|| match sign {
-            "return" => self.wrong("return outside function body".to_owned()),
-            "break" | "continue" => self.wrong(format!("{sign} statement outside of loop")),
-            _ => self.wrong(format!("improper use of {sign}")),
+        (!is_allowed).then(|| match symbol {
+            "return" => self.error_here("return outside function body".to_owned()),
+            "break" | "continue" => self.error_here(format!("{symbol} statement outside of loop")),
+            _ => self.error_here(format!("improper use of {symbol}")),
         })
     }
 
-    fn simple(&mut self) -> Parsed<Statement> {
-        let Token::Sign(sign) = *self.peek() else { return self.expression().map(Statement::Expression) };
-        if let Some(mistake) = self.misplaced(sign) {
-            return Err(mistake);
+    fn simple_statement(&mut self) -> ParseResult<Statement> {
+        let Token::Symbol(symbol) = *self.peek() else { return self.expression().map(Statement::Expression) };
+        if let Some(error) = self.check_placement(symbol) {
+            return Err(error);
         }
-        let plain = match sign {
+        let plain = match symbol {
             "next" => Statement::Next,
             "nextfile" => Statement::NextFile,
             "break" => Statement::Break,
             "continue" => Statement::Continue,
             "print" | "printf" => {
                 self.next();
-                return self.print(sign == "printf");
+                return self.print(symbol == "printf");
             }
             "exit" | "return" => {
                 self.next();
-                let is_alone = matches!(self.peek(), Token::Newline | Token::End) || self.sees(";") || self.sees("}");
+                let is_alone = matches!(self.peek(), Token::Newline | Token::End) || self.is_at(";") || self.is_at("}");
                 let value = if is_alone { None } else { Some(self.expression()?) };
-                return Ok(if sign == "exit" { Statement::Exit(value) } else { Statement::Return(value) });
+                return Ok(if symbol == "exit" { Statement::Exit(value) } else { Statement::Return(value) });
             }
             "delete" => {
                 self.next();
                 let list = self.name()?;
-                let place = if self.take("[") { Some(self.list("]")?) } else { None };
+                let place = if self.eat("[") { Some(self.expression_list("]")?) } else { None };
                 return Ok(Statement::Delete(list, place));
             }
             _ => return self.expression().map(Statement::Expression),
@@ -351,16 +347,16 @@ impl Parser {
         Ok(plain)
     }
 
-    fn print(&mut self, is_formatted: bool) -> Parsed<Statement> {
+    fn print(&mut self, is_formatted: bool) -> ParseResult<Statement> {
         self.is_printing = true;
         let mut values = Vec::new();
         let ends = |parser: &Self| {
             matches!(parser.peek(), Token::Newline | Token::End)
-                || [";", "}", ">", ">>", "|"].iter().any(|sign| parser.sees(sign))
+                || [";", "}", ">", ">>", "|"].iter().any(|symbol| parser.is_at(symbol))
         };
         while !ends(self) {
             values.push(self.expression()?);
-            if !self.take(",") {
+            if !self.eat(",") {
                 break;
             }
             self.skip_newlines();
@@ -369,28 +365,30 @@ impl Parser {
             values = group.clone();
         }
         let mut to = None;
-        for (sign, direction) in [(">>", Direction::Append), (">", Direction::File), ("|", Direction::Command)] {
-            if to.is_none() && self.take(sign) {
-                to = Some((direction, self.joined()?));
+        for (symbol, redirection) in
+            [(">>", Redirection::Append), (">", Redirection::File), ("|", Redirection::Command)]
+        {
+            if to.is_none() && self.eat(symbol) {
+                to = Some((redirection, self.concatenation()?));
             }
         }
         self.is_printing = false;
         if is_formatted && values.is_empty() {
-            return Err(self.mistake());
+            return Err(self.syntax_error());
         }
         Ok(Statement::Print { values, is_formatted, to })
     }
 
-    /// Expressions up to a closing sign.
-    pub(super) fn list(&mut self, end: &str) -> Parsed<Vec<Expression>> {
+    /// Comma-separated expressions up to `end`.
+    pub(super) fn expression_list(&mut self, end: &str) -> ParseResult<Vec<Expression>> {
         let was_printing = std::mem::take(&mut self.is_printing);
         let mut list = Vec::new();
         self.skip_newlines();
-        while !self.take(end) {
+        while !self.eat(end) {
             list.push(self.expression()?);
             self.skip_newlines();
-            if !self.sees(end) {
-                self.need(",")?;
+            if !self.is_at(end) {
+                self.expect_symbol(",")?;
                 self.skip_newlines();
             }
         }

@@ -5,27 +5,25 @@ use std::sync::Arc;
 
 use regex::bytes::Regex;
 
-use super::ast::Direction;
+use super::ast::Redirection;
 use crate::fs::{Errno, path};
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
-use crate::kernel::descriptor::{Mode, OpenId, Read, Wrote};
-use crate::kernel::process::{Ending, HostPid, Waiting};
+use crate::kernel::descriptor::{OpenId, OpenMode, ReadOutcome, WriteOutcome};
+use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
 
-/// What is written into a file or a command is kept until there is so much.
-pub(super) const BUFFER: usize = 4_096;
+/// Output to a file or command is buffered up to this many bytes.
+pub(super) const BUFFER_SIZE: usize = 4_096;
 
-/// What parts records.
 #[derive(Clone, Debug)]
-pub(super) enum Limit {
-    Sign(u8),
+pub(super) enum RecordSeparator {
+    Byte(u8),
     /// Empty lines.
     Paragraph,
-    Pattern(Arc<Regex>),
+    Regex(Arc<Regex>),
 }
 
-/// Something that is read.
 #[derive(Clone, Debug)]
 pub(super) struct Reader {
     open: OpenId,
@@ -33,10 +31,9 @@ pub(super) struct Reader {
     child: Option<HostPid>,
     bytes: Vec<u8>,
     at: usize,
-    is_over: bool,
+    is_eof: bool,
 }
 
-/// Something that is written.
 #[derive(Clone, Debug)]
 struct Writer {
     descriptor: Option<i32>,
@@ -45,62 +42,65 @@ struct Writer {
     bytes: Vec<u8>,
 }
 
-/// All that a program has opened.
+/// The open streams of a program.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Streams {
     readers: BTreeMap<(bool, Arc<str>), Reader>,
-    writers: BTreeMap<(Direction, Arc<str>), Writer>,
+    writers: BTreeMap<(Redirection, Arc<str>), Writer>,
 }
 
 impl Reader {
     /// Standard input, or a file that is already open.
     pub(super) fn new(open: OpenId, descriptor: Option<i32>) -> Self {
-        Self { open, descriptor, child: None, bytes: Vec::new(), at: 0, is_over: false }
+        Self { open, descriptor, child: None, bytes: Vec::new(), at: 0, is_eof: false }
     }
 
     /// The next record, or none at the end.
     ///
     /// # Errors
-    /// What it waits for.
-    pub(super) fn record(&mut self, limit: &Limit, kernel: &mut Kernel<'_>) -> Result<Option<Vec<u8>>, Step> {
+    /// The wait step, if the read blocks.
+    pub(super) fn read_record(
+        &mut self,
+        separator: &RecordSeparator,
+        kernel: &mut Kernel<'_>,
+    ) -> Result<Option<Vec<u8>>, Step> {
         loop {
-            if let Some(record) = self.cut(limit) {
+            if let Some(record) = self.take_buffered_record(separator) {
                 return Ok(Some(record));
             }
-            if self.is_over {
+            if self.is_eof {
                 return Ok(None);
             }
             match kernel.read(self.open, usize::MAX) {
-                Ok(Read::Bytes(bytes)) => {
+                Ok(ReadOutcome::Bytes(bytes)) => {
                     self.bytes.drain(..self.at);
                     self.at = 0;
                     self.bytes.extend(bytes);
                 }
-                Ok(Read::Wait(pipe)) => return Err(Step::Wait(Waiting::Pipe(pipe), None)),
-                Ok(Read::End | Read::Zeros) | Err(_) => self.is_over = true,
+                Ok(ReadOutcome::WouldBlock(pipe)) => return Err(Step::Wait(WaitReason::Pipe(pipe), None)),
+                Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => self.is_eof = true,
             }
         }
     }
 
-    /// Takes a record out of what was read.
-    fn cut(&mut self, limit: &Limit) -> Option<Vec<u8>> {
-        if let Limit::Paragraph = limit {
+    fn take_buffered_record(&mut self, separator: &RecordSeparator) -> Option<Vec<u8>> {
+        if let RecordSeparator::Paragraph = separator {
             self.at += self.bytes[self.at..].iter().take_while(|byte| **byte == b'\n').count();
         }
         let rest = &self.bytes[self.at..];
-        let found = match limit {
-            Limit::Sign(sign) => rest.iter().position(|byte| byte == sign).map(|at| (at, at + 1)),
-            Limit::Paragraph => rest.windows(2).position(|pair| pair == b"\n\n").map(|at| (at, at + 2)),
-            Limit::Pattern(pattern) => {
+        let found = match separator {
+            RecordSeparator::Byte(delimiter) => rest.iter().position(|byte| byte == delimiter).map(|at| (at, at + 1)),
+            RecordSeparator::Paragraph => rest.windows(2).position(|pair| pair == b"\n\n").map(|at| (at, at + 2)),
+            RecordSeparator::Regex(pattern) => {
                 let found = pattern.find(rest).filter(|found| !found.is_empty());
-                // More of it may be still to come.
-                found.map(|found| (found.start(), found.end())).filter(|(_, end)| *end < rest.len() || self.is_over)
+                // A match at the end of the buffer may continue in the next read.
+                found.map(|found| (found.start(), found.end())).filter(|(_, end)| *end < rest.len() || self.is_eof)
             }
         };
         let (end, next) = match found {
             Some(found) => found,
-            None if self.is_over && !rest.is_empty() => {
-                let is_ended = !matches!(limit, Limit::Sign(_)) && rest.ends_with(b"\n");
+            None if self.is_eof && !rest.is_empty() => {
+                let is_ended = !matches!(separator, RecordSeparator::Byte(_)) && rest.ends_with(b"\n");
                 (rest.len() - usize::from(is_ended), rest.len())
             }
             None => return None,
@@ -112,10 +112,7 @@ impl Reader {
 }
 
 impl Streams {
-    /// Something to read by its name: a file, or what a command writes; opened when it is not.
-    ///
-    /// # Errors
-    /// When it cannot be opened.
+    /// The reader for a file or a command's output, opened on first use.
     pub(super) fn reader(
         &mut self,
         is_command: bool,
@@ -128,43 +125,41 @@ impl Streams {
         if !self.readers.contains_key(&key) {
             let reader = if is_command {
                 let (reading, writing) = kernel.pipe();
-                let child = start(name, &[(1, writing)], env, host, kernel).inspect_err(|_| kernel.release(reading))?;
-                Reader { child: Some(child), ..Reader::new(reading, kernel.hold(host, reading)) }
+                let child =
+                    spawn_shell(name, &[(1, writing)], env, host, kernel).inspect_err(|_| kernel.release(reading))?;
+                Reader { child: Some(child), ..Reader::new(reading, kernel.install_descriptor(host, reading)) }
             } else {
-                let open = open(name, Mode::Read, host, kernel)?;
-                Reader::new(open, kernel.hold(host, open))
+                let open = open(name, OpenMode::Read, host, kernel)?;
+                Reader::new(open, kernel.install_descriptor(host, open))
             };
             self.readers.insert(key.clone(), reader);
         }
         self.readers.get_mut(&key).ok_or(Errno::NotFound)
     }
 
-    /// Puts bytes into a file or a command; opened when it is not.
-    ///
-    /// # Errors
-    /// When it cannot be opened.
+    /// Buffers bytes for a file or command, which is opened on first use.
     pub(super) fn write(
         &mut self,
-        direction: Direction,
+        redirection: Redirection,
         name: &Arc<str>,
         bytes: &[u8],
         env: &Environment,
         host: HostPid,
         kernel: &mut Kernel<'_>,
     ) -> Result<(), Errno> {
-        let key = (direction, Arc::clone(name));
+        let key = (redirection, Arc::clone(name));
         if !self.writers.contains_key(&key) {
-            let (open, child) = match direction {
-                Direction::Command => {
+            let (open, child) = match redirection {
+                Redirection::Command => {
                     let (reading, writing) = kernel.pipe();
-                    let child =
-                        start(name, &[(0, reading)], env, host, kernel).inspect_err(|_| kernel.release(writing))?;
+                    let child = spawn_shell(name, &[(0, reading)], env, host, kernel)
+                        .inspect_err(|_| kernel.release(writing))?;
                     (writing, Some(child))
                 }
-                Direction::File => (open(name, Mode::Write, host, kernel)?, None),
-                Direction::Append => (open(name, Mode::Append, host, kernel)?, None),
+                Redirection::File => (open(name, OpenMode::Write, host, kernel)?, None),
+                Redirection::Append => (open(name, OpenMode::Append, host, kernel)?, None),
             };
-            let descriptor = kernel.hold(host, open);
+            let descriptor = kernel.install_descriptor(host, open);
             self.writers.insert(key.clone(), Writer { descriptor, open, child, bytes: Vec::new() });
         }
         if let Some(writer) = self.writers.get_mut(&key) {
@@ -173,37 +168,38 @@ impl Streams {
         Ok(())
     }
 
-    /// Hands on what was written where it is more than `kept` bytes.
+    /// Flushes the writers that hold more than `threshold` bytes.
     ///
     /// # Errors
-    /// What it waits for.
-    pub(super) fn flush(&mut self, kept: usize, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        self.writers.values_mut().filter(|writer| writer.bytes.len() > kept).try_for_each(|writer| writer.flush(kernel))
+    /// The wait step, if a write blocks.
+    pub(super) fn flush(&mut self, threshold: usize, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+        self.writers
+            .values_mut()
+            .filter(|writer| writer.bytes.len() > threshold)
+            .try_for_each(|writer| writer.flush(kernel))
     }
 
-    /// Whether something is open under this name.
-    pub(super) fn has(&self, name: &str) -> bool {
+    pub(super) fn is_open(&self, name: &str) -> bool {
         self.readers.keys().any(|(_, known)| **known == *name) || self.writers.keys().any(|(_, known)| **known == *name)
     }
 
-    /// All names.
     pub(super) fn names(&self) -> Vec<Arc<str>> {
         let writers = self.writers.keys().map(|(_, name)| name);
         writers.chain(self.readers.keys().map(|(_, name)| name)).map(Arc::clone).collect()
     }
 
-    /// Closes what has this name; the status of a command.
+    /// Closes the streams with this name. Returns the exit code if it is a command.
     ///
     /// # Errors
-    /// What it waits for.
+    /// The wait step, while output is pending or the command still runs.
     pub(super) fn close(&mut self, name: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<i32, Step> {
         let mut status = 0;
         for writer in self.writers.iter_mut().filter(|((_, known), _)| **known == *name).map(|(_, writer)| writer) {
             writer.flush(kernel)?;
-            status = finish(&mut writer.descriptor, writer.child, host, kernel)?;
+            status = close_and_wait(&mut writer.descriptor, writer.child, host, kernel)?;
         }
         for reader in self.readers.iter_mut().filter(|((_, known), _)| **known == *name).map(|(_, reader)| reader) {
-            status = finish(&mut reader.descriptor, reader.child, host, kernel)?;
+            status = close_and_wait(&mut reader.descriptor, reader.child, host, kernel)?;
         }
         self.writers.retain(|(_, known), _| **known != *name);
         self.readers.retain(|(_, known), _| **known != *name);
@@ -215,9 +211,9 @@ impl Writer {
     fn flush(&mut self, kernel: &mut Kernel<'_>) -> Result<(), Step> {
         while !self.bytes.is_empty() {
             match kernel.write(self.open, &self.bytes) {
-                Ok(Wrote::Bytes(count)) => drop(self.bytes.drain(..count)),
-                Ok(Wrote::Wait(pipe)) => return Err(Step::Wait(Waiting::Pipe(pipe), None)),
-                // Nobody wants it any more.
+                Ok(WriteOutcome::Bytes(count)) => drop(self.bytes.drain(..count)),
+                Ok(WriteOutcome::WouldBlock(pipe)) => return Err(Step::Wait(WaitReason::Pipe(pipe), None)),
+                // Output that cannot be written is discarded.
                 Err(_) => self.bytes.clear(),
             }
         }
@@ -225,8 +221,8 @@ impl Writer {
     }
 }
 
-/// Closes a descriptor and waits for the command behind it.
-fn finish(
+/// Closes a descriptor and waits for its command, if any.
+fn close_and_wait(
     descriptor: &mut Option<i32>,
     child: Option<HostPid>,
     host: HostPid,
@@ -236,13 +232,13 @@ fn finish(
         kernel.close(host, number);
     }
     let Some(child) = child else { return Ok(0) };
-    kernel.ended_child(child).map(Ending::code).ok_or(Step::Wait(Waiting::Child, None))
+    kernel.try_wait(child).map(ExitStatus::code).ok_or(Step::Wait(WaitReason::Child, None))
 }
 
-pub(super) fn open(name: &str, mode: Mode, host: HostPid, kernel: &mut Kernel<'_>) -> Result<OpenId, Errno> {
+pub(super) fn open(name: &str, mode: OpenMode, host: HostPid, kernel: &mut Kernel<'_>) -> Result<OpenId, Errno> {
     let process = kernel.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
     let file = match (name, mode) {
-        ("-", Mode::Read) => "/dev/stdin".to_owned(),
+        ("-", OpenMode::Read) => "/dev/stdin".to_owned(),
         ("-", _) => "/dev/stdout".to_owned(),
         _ => path::absolute(&process.cwd, name),
     };
@@ -250,7 +246,7 @@ pub(super) fn open(name: &str, mode: Mode, host: HostPid, kernel: &mut Kernel<'_
 }
 
 /// Starts `sh -c command`.
-pub(super) fn start(
+pub(super) fn spawn_shell(
     command: &str,
     streams: &[(i32, OpenId)],
     env: &Environment,

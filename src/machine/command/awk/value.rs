@@ -1,67 +1,66 @@
-//! Values of awk: a number and a text at the same time.
+//! The values of awk, and conversions between numbers and strings.
 
 use std::sync::Arc;
 
-use crate::command::format::{Spec, decimal, sign_of, signed};
+use crate::command::format::{Spec, format_float, sign_prefix, zero_pad};
 use crate::image::executable::Flavour;
 
-/// A value.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value {
-    /// Never set: 0 and nothing.
+    /// Uninitialized: both 0 and the empty string.
     Unset,
     Number(f64),
     Text(Arc<str>),
-    /// A text from outside: a number where it looks like one.
-    Input(Arc<str>),
-    /// An array, by its number.
-    List(usize),
-    /// A variable given to a function that may make an array of it, by its place.
-    Name(usize),
+    /// A string from input, which counts as a number if it looks like one (POSIX "numeric string").
+    StrNum(Arc<str>),
+    /// An index into the interpreter's arrays.
+    Array(usize),
+    /// The stack index of an unset variable that was passed to a function, which may turn it into an array.
+    Reference(usize),
 }
 
 impl Value {
-    pub(super) fn text_of(text: impl Into<Arc<str>>) -> Self {
+    pub(super) fn from_text(text: impl Into<Arc<str>>) -> Self {
         Self::Text(text.into())
     }
 
-    /// What a variable can keep: an array, or the name of one, is nothing there.
-    pub(super) fn kept(self) -> Self {
+    /// Arrays and references cannot be assigned; they become unset.
+    pub(super) fn into_scalar(self) -> Self {
         match self {
-            Self::List(_) | Self::Name(_) => Self::Unset,
+            Self::Array(_) | Self::Reference(_) => Self::Unset,
             value => value,
         }
     }
 
-    pub(super) fn truth(is_true: bool) -> Self {
+    pub(super) fn from_bool(is_true: bool) -> Self {
         Self::Number(if is_true { 1.0 } else { 0.0 })
     }
 
     pub(super) fn number(&self) -> f64 {
         match self {
             Self::Number(number) => *number,
-            Self::Text(text) | Self::Input(text) => leading_number(text).0,
-            Self::Unset | Self::List(_) | Self::Name(_) => 0.0,
+            Self::Text(text) | Self::StrNum(text) => leading_number(text).0,
+            Self::Unset | Self::Array(_) | Self::Reference(_) => 0.0,
         }
     }
 
-    /// The number that it is in a comparison; a text is none.
-    fn compared(&self) -> Option<f64> {
+    /// `None` for a value that compares as a string.
+    fn comparable_number(&self) -> Option<f64> {
         match self {
             Self::Number(number) => Some(*number),
-            Self::Input(text) => {
+            Self::StrNum(text) => {
                 let (number, _, is_all) = leading_number(text);
                 is_all.then_some(number)
             }
             Self::Text(_) => None,
-            Self::Unset | Self::List(_) | Self::Name(_) => Some(0.0),
+            Self::Unset | Self::Array(_) | Self::Reference(_) => Some(0.0),
         }
     }
 
     pub(super) fn is_true(&self) -> bool {
         match self {
             Self::Text(text) => !text.is_empty(),
-            Self::Input(text) => self.compared().map_or(!text.is_empty(), |number| number != 0.0),
+            Self::StrNum(text) => self.comparable_number().map_or(!text.is_empty(), |number| number != 0.0),
             other => other.number() != 0.0,
         }
     }
@@ -69,15 +68,15 @@ impl Value {
     /// As `print` and comparisons show it; `format` is `OFMT` or `CONVFMT`.
     pub(super) fn text(&self, flavour: Flavour, format: &str) -> Arc<str> {
         match self {
-            Self::Number(number) => number_text(*number, flavour, format).into(),
-            Self::Text(text) | Self::Input(text) => Arc::clone(text),
-            Self::Unset | Self::List(_) | Self::Name(_) => "".into(),
+            Self::Number(number) => format_number(*number, flavour, format).into(),
+            Self::Text(text) | Self::StrNum(text) => Arc::clone(text),
+            Self::Unset | Self::Array(_) | Self::Reference(_) => "".into(),
         }
     }
 
-    /// How two values stand to each other: as numbers when both are, else as texts.
+    /// Compares numerically if both values are numeric, otherwise as strings.
     pub(super) fn compare(&self, other: &Self, flavour: Flavour, format: &str) -> Option<std::cmp::Ordering> {
-        match (self.compared(), other.compared()) {
+        match (self.comparable_number(), other.comparable_number()) {
             (Some(one), Some(two)) => one.partial_cmp(&two),
             _ => Some(self.text(flavour, format).as_bytes().cmp(other.text(flavour, format).as_bytes())),
         }
@@ -86,36 +85,35 @@ impl Value {
 
 /// The largest number that mawk of Debian writes without an exponent: what fits in an `int`.
 const MAWK_INTEGER_MAX: f64 = 2_147_483_647.0;
-/// The same of busybox: a `long long`.
+/// The limit of busybox: a `long long`.
 const BUSYBOX_INTEGER_MAX: f64 = 9_223_372_036_854_774_784.0;
 
-/// A number as text: whole ones as they are, the others by a format.
-pub(super) fn number_text(number: f64, flavour: Flavour, format: &str) -> String {
+/// `format` does not apply to integers.
+pub(super) fn format_number(number: f64, flavour: Flavour, format: &str) -> String {
     if number.is_nan() {
         return "-nan".to_owned();
     }
     if number.is_infinite() {
         return if number > 0.0 { "inf" } else { "-inf" }.to_owned();
     }
-    let most = if flavour == Flavour::Gnu { MAWK_INTEGER_MAX } else { BUSYBOX_INTEGER_MAX };
-    if number.trunc() == number && number.abs() <= most {
-        return format!("{}", integer(number));
+    let integer_max = if flavour == Flavour::Gnu { MAWK_INTEGER_MAX } else { BUSYBOX_INTEGER_MAX };
+    if number.trunc() == number && number.abs() <= integer_max {
+        return format!("{}", to_integer(number));
     }
     let spec = Spec::default();
-    let (places, letter) = precision_of(format);
-    signed(sign_of(number < 0.0, &spec), &decimal(number.abs(), letter, places), &spec)
+    let (places, letter) = parse_number_format(format);
+    zero_pad(sign_prefix(number < 0.0, &spec), &format_float(number.abs(), letter, places), &spec)
 }
 
-/// `%.6g` taken apart; other formats than one number are not modelled here.
-fn precision_of(format: &str) -> (Option<usize>, char) {
+/// Returns the precision and conversion of a format such as `%.6g`. Only a single numeric conversion is modelled.
+fn parse_number_format(format: &str) -> (Option<usize>, char) {
     let letter = format.chars().last().filter(|letter| "eEfFgG".contains(*letter)).unwrap_or('g');
     let places = format.split_once('.').map(|(_, rest)| rest.trim_end_matches(letter).parse().unwrap_or(6));
     (places, letter)
 }
 
-/// A number cut to a whole one.
-pub(super) fn integer(number: f64) -> i64 {
-    // One that does not fit becomes the nearest that does; NaN becomes 0.
+pub(super) fn to_integer(number: f64) -> i64 {
+    // The cast truncates and saturates; NaN becomes 0.
     number as i64
 }
 
@@ -128,15 +126,15 @@ pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
         }
         at
     };
-    let begin = bytes.iter().take_while(|byte| byte.is_ascii_whitespace()).count();
-    let sign = usize::from(matches!(bytes.get(begin), Some(b'+' | b'-')));
-    let first = begin + sign;
-    let is_all = |end: usize| end > begin && bytes[end..].iter().all(u8::is_ascii_whitespace);
+    let start = bytes.iter().take_while(|byte| byte.is_ascii_whitespace()).count();
+    let sign = usize::from(matches!(bytes.get(start), Some(b'+' | b'-')));
+    let first = start + sign;
+    let is_all = |end: usize| end > start && bytes[end..].iter().all(u8::is_ascii_whitespace);
     if matches!(bytes.get(first..first + 2), Some(b"0x" | b"0X")) {
         let end = first + 2 + bytes[first + 2..].iter().take_while(|byte| byte.is_ascii_hexdigit()).count();
         if let Ok(number) = u32::from_str_radix(&text[first + 2..end], 16) {
             let number = f64::from(number);
-            return (if bytes[begin] == b'-' { -number } else { number }, end, is_all(end));
+            return (if bytes[start] == b'-' { -number } else { number }, end, is_all(end));
         }
     }
     let mut end = digits(first);
@@ -156,5 +154,5 @@ pub(super) fn leading_number(text: &str) -> (f64, usize, bool) {
             end = after;
         }
     }
-    (text[begin..end].parse().unwrap_or(0.0), end, is_all(end))
+    (text[start..end].parse().unwrap_or(0.0), end, is_all(end))
 }

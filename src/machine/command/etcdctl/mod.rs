@@ -1,136 +1,138 @@
-//! `etcdctl` and `etcdutl`: questions to the members of etcd, from wherever a way leads to them.
+//! `etcdctl` and `etcdutl`: clients that call etcd members over the simulated network.
 //!
-//! **Not modelled.** Writing keys, watching, users; what a certificate says: that one is given is enough.
+//! **Not modelled.** Writing keys, watches, users, and the contents of certificates: any certificate is accepted.
 
 mod options;
-mod show;
+mod printer;
 
-use self::options::{Format, Options, Task};
-use super::dial::{Dial, Heard};
-use super::{Context, Refusal};
-use crate::data::etcd::{Asked, Call, PORT, PROTOCOL, Said, Snapshot};
-use crate::data::place::{shown, unix_millis};
+use self::options::{Format, Options, Subcommand};
+use super::connection::{Connection, Received};
+use super::{CommandError, Context};
+use crate::data::context::{format_time, unix_millis};
+use crate::data::etcd::{Call, EtcdRequest, EtcdResponse, PORT, PROTOCOL, Snapshot};
 use crate::fs::{Errno, path};
 use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, Waiting};
+use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
 use podlab_engine::SimTime;
 
-/// An `etcdctl` at work.
+/// A running `etcdctl`.
 #[derive(Clone, Debug)]
 pub(super) struct Etcdctl {
     options: Options,
-    /// The members that are asked at the same time.
-    lines: Vec<Line>,
-    began_at: SimTime,
-    is_begun: bool,
+    /// Concurrent calls, one per endpoint.
+    calls: Vec<MemberCall>,
+    started_at: SimTime,
+    is_started: bool,
 }
 
-/// One member on the line.
 #[derive(Clone, Debug)]
-struct Line {
+struct MemberCall {
     endpoint: String,
-    dial: Dial,
+    connection: Connection,
     call: Call,
-    heard: Option<(Result<Said, Trouble>, SimTime)>,
+    response: Option<(Result<EtcdResponse, CallError>, SimTime)>,
 }
 
-/// Why there is no answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Trouble {
-    /// Nobody listens, or hangs up at once: the client tries until its time is over.
-    Dead(String),
-    /// The member has not answered in time.
-    Late,
+enum CallError {
+    /// The connection failed or was closed at once. The client retries until its timeout.
+    Unavailable(String),
+    DeadlineExceeded,
 }
 
-fn dial(endpoint: &str) -> Dial {
-    let place = endpoint.split("://").last().unwrap_or(endpoint).trim_end_matches('/');
-    let (name, port) = place.rsplit_once(':').unwrap_or((place, ""));
-    Dial::new(name, port.parse().unwrap_or(PORT), PROTOCOL)
+fn connection_to(endpoint: &str) -> Connection {
+    let address = endpoint.split("://").last().unwrap_or(endpoint).trim_end_matches('/');
+    let (name, port) = address.rsplit_once(':').unwrap_or((address, ""));
+    Connection::new(name, port.parse().unwrap_or(PORT), PROTOCOL)
 }
 
 impl Etcdctl {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, Refusal> {
-        let options = Options::read(context)?;
-        Ok(Self { options, lines: Vec::new(), began_at: context.kernel.now, is_begun: false })
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let options = Options::parse(context)?;
+        Ok(Self { options, calls: Vec::new(), started_at: context.kernel.now, is_started: false })
     }
 
     pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<i32, Step> {
-        if let Task::Look(file) = &self.options.task {
-            return Ok(self.look(file, host, kernel, out));
+        if let Subcommand::SnapshotStatus(file) = &self.options.subcommand {
+            return Ok(self.snapshot_status(file, host, kernel, out));
         }
-        if !self.is_begun {
-            self.is_begun = true;
-            let call = if self.options.asks_all { Call::Members } else { self.call() };
-            self.ask(&self.options.endpoints.clone(), &call, host, kernel);
+        if !self.is_started {
+            self.is_started = true;
+            let call = if self.options.all_members { Call::Members } else { self.call() };
+            self.send_requests(&self.options.endpoints.clone(), &call, host, kernel);
         }
-        self.hear(host, kernel)?;
-        if self.options.asks_all {
-            self.options.asks_all = false;
-            if let Some(Ok(Said::Members(members))) =
-                self.lines.iter().find_map(|line| line.heard.as_ref().map(|heard| heard.0.clone()))
+        self.poll_responses(host, kernel)?;
+        if self.options.all_members {
+            self.options.all_members = false;
+            if let Some(Ok(EtcdResponse::Members(members))) = self
+                .calls
+                .iter()
+                .find_map(|member_call| member_call.response.as_ref().map(|response| response.0.clone()))
             {
                 let endpoints: Vec<String> =
-                    members.iter().map(|own| format!("https://{}:{PORT}", own.address)).collect();
-                self.began_at = kernel.now;
-                self.ask(&endpoints, &self.call(), host, kernel);
-                self.hear(host, kernel)?;
+                    members.iter().map(|member| format!("https://{}:{PORT}", member.address)).collect();
+                self.started_at = kernel.now;
+                self.send_requests(&endpoints, &self.call(), host, kernel);
+                self.poll_responses(host, kernel)?;
             }
         }
         Ok(self.finish(host, kernel, out))
     }
 
     fn call(&self) -> Call {
-        match &self.options.task {
-            Task::Ask(call) => call.clone(),
-            Task::Save(_) => Call::Snapshot,
-            // Any key will do, as long as the whole group has to agree on it.
-            Task::Health | Task::Look(_) => {
+        match &self.options.subcommand {
+            Subcommand::Request(call) => call.clone(),
+            Subcommand::SnapshotSave(_) => Call::Snapshot,
+            // Any key will do, as long as the read is linearizable.
+            Subcommand::Health | Subcommand::SnapshotStatus(_) => {
                 Call::Range { key: "health".into(), is_prefix: false, limit: 0, revision: 0, is_serializable: false }
             }
         }
     }
 
-    /// Asks all of them; a question for the group goes to the first.
-    fn ask(&mut self, endpoints: &[String], call: &Call, host: HostPid, kernel: &mut Kernel<'_>) {
-        let is_for_each = matches!(call, Call::Status | Call::Defragment) || self.options.task == Task::Health;
-        let count = if is_for_each && !self.options.asks_all { endpoints.len() } else { 1 };
-        let asked = Asked { has_certificate: self.options.has_certificate, call: call.clone() };
-        self.lines = endpoints
+    /// Per-member requests go to every endpoint, cluster-wide ones to the first.
+    fn send_requests(&mut self, endpoints: &[String], call: &Call, host: HostPid, kernel: &mut Kernel<'_>) {
+        let is_for_each =
+            matches!(call, Call::Status | Call::Defragment) || self.options.subcommand == Subcommand::Health;
+        let count = if is_for_each && !self.options.all_members { endpoints.len() } else { 1 };
+        let request = EtcdRequest { has_certificate: self.options.has_certificate, call: call.clone() };
+        self.calls = endpoints
             .iter()
             .take(count)
             .map(|endpoint| {
-                let mut dial = dial(endpoint);
-                dial.patience = self.options.patience;
-                dial.say(serde_json::to_vec(&asked).unwrap_or_default(), host, kernel);
-                Line { endpoint: endpoint.clone(), dial, call: call.clone(), heard: None }
+                let mut connection = connection_to(endpoint);
+                connection.timeout = self.options.timeout;
+                connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
+                MemberCall { endpoint: endpoint.clone(), connection, call: call.clone(), response: None }
             })
             .collect();
     }
 
-    /// Waits until every member has answered, or the time is over.
-    fn hear(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        let (until, has_certificate) = (self.began_at + self.options.patience, self.options.has_certificate);
+    /// Waits until every member has responded or the timeout expires.
+    fn poll_responses(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+        let (deadline, has_certificate) = (self.started_at + self.options.timeout, self.options.has_certificate);
         let mut wait = None;
-        for line in self.lines.iter_mut().filter(|line| line.heard.is_none()) {
-            match line.dial.hear(host, kernel) {
-                Ok(heard) => {
-                    let result = match &heard {
-                        Heard::Bytes(bytes) => serde_json::from_slice(bytes).map_err(|_| Trouble::Late),
-                        Heard::Silence => Err(Trouble::Late),
-                        Heard::Closed if !has_certificate => Err(Trouble::Dead(
+        for member_call in self.calls.iter_mut().filter(|member_call| member_call.response.is_none()) {
+            match member_call.connection.receive(host, kernel) {
+                Ok(response) => {
+                    let result = match &response {
+                        Received::Bytes(bytes) => {
+                            serde_json::from_slice(bytes).map_err(|_| CallError::DeadlineExceeded)
+                        }
+                        Received::TimedOut => Err(CallError::DeadlineExceeded),
+                        Received::Closed if !has_certificate => Err(CallError::Unavailable(
                             "error reading server preface: remote error: tls: certificate required".into(),
                         )),
                         other => {
-                            let place = line.endpoint.split("://").last().unwrap_or_default();
-                            let why = other.trouble().to_lowercase();
-                            Err(Trouble::Dead(format!(
-                                "transport: Error while dialing: dial tcp {place}: connect: {why}"
+                            let address = member_call.endpoint.split("://").last().unwrap_or_default();
+                            let why = other.error_message().to_lowercase();
+                            Err(CallError::Unavailable(format!(
+                                "transport: Error while dialing: dial tcp {address}: connect: {why}"
                             )))
                         }
                     };
-                    line.heard = Some((result, kernel.now));
+                    member_call.response = Some((result, kernel.now));
                 }
                 Err(step) => wait = Some(step),
             }
@@ -138,45 +140,50 @@ impl Etcdctl {
         if let Some(step) = wait {
             return Err(step);
         }
-        // Whoever is not there is tried again and again.
-        let is_trying = self.lines.iter().any(|line| matches!(&line.heard, Some((Err(Trouble::Dead(_)), _))));
-        if is_trying && kernel.now < until { Err(Step::Wait(Waiting::Time, Some(until))) } else { Ok(()) }
+        // The real client retries unavailable endpoints until the deadline.
+        let is_retrying = self
+            .calls
+            .iter()
+            .any(|member_call| matches!(&member_call.response, Some((Err(CallError::Unavailable(_)), _))));
+        if is_retrying && kernel.now < deadline { Err(Step::Wait(WaitReason::Time, Some(deadline))) } else { Ok(()) }
     }
 
     fn finish(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> i32 {
-        let lines = std::mem::take(&mut self.lines);
-        for line in &lines {
-            if let Some((Err(trouble), _)) = &line.heard {
-                complain(out, &warning(line, trouble, kernel.now));
+        let calls = std::mem::take(&mut self.calls);
+        for member_call in &calls {
+            if let Some((Err(error), _)) = &member_call.response {
+                print_error(out, &retry_warning(member_call, error, kernel.now));
             }
         }
-        if self.options.task == Task::Health {
-            return self.health(&lines, out);
+        if self.options.subcommand == Subcommand::Health {
+            return self.report_health(&calls, out);
         }
         let (mut statuses, mut code) = (Vec::new(), 0);
-        for Line { endpoint, call, heard, .. } in &lines {
-            let Some((result, at)) = heard else { continue };
+        for MemberCall { endpoint, call, response, .. } in &calls {
+            let Some((result, at)) = response else { continue };
             match result {
-                Ok(Said::Status(status)) => statuses.push((endpoint.clone(), status.clone())),
-                Ok(Said::Failed(_, text)) => {
-                    complain(out, &format!("Error: {text}"));
+                Ok(EtcdResponse::Status(status)) => statuses.push((endpoint.clone(), status.clone())),
+                Ok(EtcdResponse::Failed(_, text)) => {
+                    print_error(out, &format!("Error: {text}"));
                     code = 1;
                 }
-                Ok(Said::Snapshot(snapshot)) => code = self.save(snapshot, endpoint, host, kernel, out),
-                Ok(said) => {
+                Ok(EtcdResponse::Snapshot(snapshot)) => {
+                    code = self.save_snapshot(snapshot, endpoint, host, kernel, out)
+                }
+                Ok(reply) => {
                     let text = match call {
                         Call::Compact(revision) => format!("compacted revision {revision}\n"),
                         Call::Defragment => {
-                            let took = show::span(at.since(self.began_at).as_micros());
+                            let took = printer::format_duration(at.since(self.started_at).as_micros());
                             format!("Finished defragmenting etcd member[{endpoint}]. took {took}\n")
                         }
-                        _ => show::said(said, &self.options),
+                        _ => printer::format_response(reply, &self.options),
                     };
                     out[0].extend_from_slice(text.as_bytes());
                 }
                 Err(_) => {
                     code = 1;
-                    complain(
+                    print_error(
                         out,
                         &match call {
                             Call::Status => {
@@ -192,22 +199,22 @@ impl Etcdctl {
             }
         }
         if self.call() == Call::Status {
-            out[0].extend_from_slice(show::statuses(&statuses, self.options.format).as_bytes());
+            out[0].extend_from_slice(printer::format_statuses(&statuses, self.options.format).as_bytes());
         }
         code
     }
 
-    fn health(&self, lines: &[Line], out: &mut [Vec<u8>; 2]) -> i32 {
-        let (mut rows, mut is_well) = (Vec::new(), true);
-        for Line { endpoint, heard, .. } in lines {
-            let Some((result, at)) = heard else { continue };
-            let took = show::span(at.since(self.began_at).as_micros());
+    fn report_health(&self, calls: &[MemberCall], out: &mut [Vec<u8>; 2]) -> i32 {
+        let (mut rows, mut is_healthy) = (Vec::new(), true);
+        for MemberCall { endpoint, response, .. } in calls {
+            let Some((result, at)) = response else { continue };
+            let took = printer::format_duration(at.since(self.started_at).as_micros());
             let error = match result {
-                Ok(Said::Failed(_, text)) => Some(text.clone()),
+                Ok(EtcdResponse::Failed(_, text)) => Some(text.clone()),
                 Ok(_) => None,
                 Err(_) => Some("context deadline exceeded".to_owned()),
             };
-            is_well &= error.is_none();
+            is_healthy &= error.is_none();
             if self.options.format == Format::Table {
                 rows.push(vec![endpoint.clone(), error.is_none().to_string(), took, error.unwrap_or_default()]);
                 continue;
@@ -217,20 +224,22 @@ impl Etcdctl {
                     let text = format!("{endpoint} is healthy: successfully committed proposal: took = {took}\n");
                     out[0].extend_from_slice(text.as_bytes());
                 }
-                Some(error) => complain(out, &format!("{endpoint} is unhealthy: failed to commit proposal: {error}")),
+                Some(error) => {
+                    print_error(out, &format!("{endpoint} is unhealthy: failed to commit proposal: {error}"))
+                }
             }
         }
         if self.options.format == Format::Table {
-            out[0].extend_from_slice(show::table(&["endpoint", "health", "took", "error"], &rows).as_bytes());
+            out[0].extend_from_slice(printer::table(&["endpoint", "health", "took", "error"], &rows).as_bytes());
         }
-        if !is_well {
-            complain(out, "Error: unhealthy cluster");
+        if !is_healthy {
+            print_error(out, "Error: unhealthy cluster");
         }
-        i32::from(!is_well)
+        i32::from(!is_healthy)
     }
 
-    /// Writes a snapshot: what is known of it, and as much room as it takes.
-    fn save(
+    /// Writes the snapshot's metadata, padded with zeros to its size.
+    fn save_snapshot(
         &self,
         snapshot: &Snapshot,
         endpoint: &str,
@@ -238,7 +247,7 @@ impl Etcdctl {
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
-        let Task::Save(file) = &self.options.task else { return 0 };
+        let Subcommand::SnapshotSave(file) = &self.options.subcommand else { return 0 };
         let text = serde_json::to_vec(snapshot).unwrap_or_default();
         let rest = snapshot.size.saturating_sub(text.len() as u64);
         let written = with_view(host, kernel, file, |view, full| {
@@ -247,12 +256,12 @@ impl Etcdctl {
             if rest > 0 { view.write_zeros(full, rest).map(drop) } else { Ok(()) }
         });
         if let Err(error) = written {
-            complain(out, &format!("Error: could not open {file}.part (open {file}.part: {error})"));
+            print_error(out, &format!("Error: could not open {file}.part (open {file}.part: {error})"));
             return 5;
         }
-        let time = shown(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
-        let size = show::human(snapshot.size);
-        complain(
+        let time = format_time(unix_millis(kernel.now), "%Y-%m-%dT%H:%M:%S.%3fZ");
+        let size = printer::human_size(snapshot.size);
+        print_error(
             out,
             &format!(
                 "{{\"level\":\"info\",\"ts\":\"{time}\",\"caller\":\"snapshot/v3_snapshot.go:96\",\"msg\":\"fetched snapshot\",\"endpoint\":\"{endpoint}\",\"size\":\"{size}\"}}"
@@ -263,7 +272,7 @@ impl Etcdctl {
     }
 
     /// `etcdutl snapshot status`
-    fn look(&self, file: &str, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> i32 {
+    fn snapshot_status(&self, file: &str, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> i32 {
         let read = with_view(host, kernel, file, |view, full| view.read(full));
         let snapshot = read.map(|bytes| {
             let text = bytes.split(|byte| *byte == 0).next().unwrap_or_default().to_vec();
@@ -271,15 +280,15 @@ impl Etcdctl {
         });
         match snapshot {
             Ok(Some(snapshot)) => {
-                out[0].extend_from_slice(show::snapshot(&snapshot, self.options.format).as_bytes());
+                out[0].extend_from_slice(printer::format_snapshot(&snapshot, self.options.format).as_bytes());
                 0
             }
             Ok(None) => {
-                complain(out, "Error: snapshot file integrity check failed. invalid database");
+                print_error(out, "Error: snapshot file integrity check failed. invalid database");
                 1
             }
             Err(error) => {
-                complain(out, &format!("Error: stat {file}: {}", error.to_string().to_lowercase()));
+                print_error(out, &format!("Error: stat {file}: {}", error.to_string().to_lowercase()));
                 1
             }
         }
@@ -298,11 +307,11 @@ fn with_view<T>(
     work(&mut kernel.view(container, user).ok_or(Errno::NotFound)?, &full)
 }
 
-/// What the client library writes when its time is over.
-fn warning(line: &Line, trouble: &Trouble, now: SimTime) -> String {
-    let time = shown(unix_millis(now), "%Y-%m-%dT%H:%M:%S.%3fZ");
-    let place = line.endpoint.split("://").last().unwrap_or_default();
-    let method = match line.call {
+/// The client library's log line for an exceeded deadline.
+fn retry_warning(member_call: &MemberCall, error: &CallError, now: SimTime) -> String {
+    let time = format_time(unix_millis(now), "%Y-%m-%dT%H:%M:%S.%3fZ");
+    let address = member_call.endpoint.split("://").last().unwrap_or_default();
+    let method = match member_call.call {
         Call::Range { .. } => "KV/Range",
         Call::Compact(_) => "KV/Compact",
         Call::Members => "Cluster/MemberList",
@@ -311,18 +320,18 @@ fn warning(line: &Line, trouble: &Trouble, now: SimTime) -> String {
         Call::Snapshot => "Maintenance/Snapshot",
         Call::Status => "Maintenance/Status",
     };
-    let why = match trouble {
-        Trouble::Late => "context deadline exceeded".to_owned(),
-        Trouble::Dead(why) => {
+    let why = match error {
+        CallError::DeadlineExceeded => "context deadline exceeded".to_owned(),
+        CallError::Unavailable(why) => {
             format!("latest balancer error: last connection error: connection error: desc = \\\"{why}\\\"")
         }
     };
     format!(
-        "{{\"level\":\"warn\",\"ts\":\"{time}\",\"logger\":\"etcd-client\",\"caller\":\"v3@v3.6.6/retry_interceptor.go:65\",\"msg\":\"retrying of unary invoker failed\",\"target\":\"etcd-endpoints://0xc000196000/{place}\",\"method\":\"/etcdserverpb.{method}\",\"attempt\":0,\"error\":\"rpc error: code = DeadlineExceeded desc = {why}\"}}"
+        "{{\"level\":\"warn\",\"ts\":\"{time}\",\"logger\":\"etcd-client\",\"caller\":\"v3@v3.6.6/retry_interceptor.go:65\",\"msg\":\"retrying of unary invoker failed\",\"target\":\"etcd-endpoints://0xc000196000/{address}\",\"method\":\"/etcdserverpb.{method}\",\"attempt\":0,\"error\":\"rpc error: code = DeadlineExceeded desc = {why}\"}}"
     )
 }
 
-fn complain(out: &mut [Vec<u8>; 2], text: &str) {
+fn print_error(out: &mut [Vec<u8>; 2], text: &str) {
     out[1].extend_from_slice(text.as_bytes());
     out[1].push(b'\n');
 }

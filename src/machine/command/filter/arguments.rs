@@ -1,19 +1,18 @@
-//! A command line taken apart: letters, letters with values, operands.
+//! A getopt-style command line parser shared by the tools.
 
-/// A command line taken apart: letters, letters with values, operands.
+/// A parsed command line.
 #[derive(Clone, Debug)]
 pub struct Arguments {
-    /// Letters without values.
+    /// Short options without a value.
     pub letters: String,
-    /// Letters with values.
+    /// Short options with their values.
     pub values: Vec<(char, String)>,
-    /// The other words.
     pub operands: Vec<String>,
 }
 
-/// Long options with the letter that means the same, in every tool that has both; the others change nothing that podlab shows. A sign
-/// stands for those that have no letter.
-const LONG: &[(&str, char)] = &[
+/// Long options and their short equivalents, for all tools. Unlisted ones are ignored, as they change nothing that podlab
+/// shows. Punctuation stands in for options without a short form.
+const LONG_OPTIONS: &[(&str, char)] = &[
     ("after-context", 'A'),
     ("all", 'a'),
     ("before-context", 'B'),
@@ -68,40 +67,40 @@ const LONG: &[(&str, char)] = &[
 ];
 
 impl Arguments {
-    /// Reads the words after the name; letters in `with_value` take one.
+    /// Parses the arguments after the command name. The options in `with_value` take a value.
     #[must_use]
-    pub fn read(words: &[String], with_value: &str) -> Self {
-        let mut made = Self { letters: String::new(), values: Vec::new(), operands: Vec::new() };
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            let Some(option) = word.strip_prefix('-').filter(|option| !option.is_empty()) else {
-                made.operands.push(word.clone());
+    pub fn parse(args: &[String], with_value: &str) -> Self {
+        let mut parsed = Self { letters: String::new(), values: Vec::new(), operands: Vec::new() };
+        let mut args = args.iter();
+        while let Some(arg) = args.next() {
+            let Some(option) = arg.strip_prefix('-').filter(|option| !option.is_empty()) else {
+                parsed.operands.push(arg.clone());
                 continue;
             };
             if option == "-" {
-                made.operands.extend(words.cloned());
+                parsed.operands.extend(args.cloned());
                 break;
             }
             if let Some(long) = option.strip_prefix('-') {
                 let (name, value) = long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value)));
-                if let Some((_, letter)) = LONG.iter().find(|(known, _)| *known == name) {
+                if let Some((_, letter)) = LONG_OPTIONS.iter().find(|(known, _)| *known == name) {
                     match value.map(str::to_owned) {
                         Some(value) => {
-                            // `--follow=name` of `tail` is a switch all the same.
-                            made.letters.extend((!with_value.contains(*letter)).then_some(*letter));
-                            made.values.push((*letter, value));
+                            // `tail --follow=name` also counts as a flag.
+                            parsed.letters.extend((!with_value.contains(*letter)).then_some(*letter));
+                            parsed.values.push((*letter, value));
                         }
                         None if with_value.contains(*letter) => {
-                            made.values.push((*letter, words.next().cloned().unwrap_or_default()));
+                            parsed.values.push((*letter, args.next().cloned().unwrap_or_default()));
                         }
-                        None => made.letters.push(*letter),
+                        None => parsed.letters.push(*letter),
                     }
                 }
                 continue;
             }
-            // `head -3`; elsewhere digits are letters like others, as in `comm -12`.
+            // `head -3`. In other tools digits are ordinary options, as in `comm -12`.
             if with_value.contains('n') && option.chars().all(|c| c.is_ascii_digit()) {
-                made.values.push(('n', option.to_owned()));
+                parsed.values.push(('n', option.to_owned()));
                 continue;
             }
             let mut letters = option.chars();
@@ -109,23 +108,23 @@ impl Arguments {
                 if with_value.contains(letter) {
                     let rest = letters.as_str();
                     let value =
-                        if rest.is_empty() { words.next().cloned().unwrap_or_default() } else { rest.to_owned() };
-                    made.values.push((letter, value));
+                        if rest.is_empty() { args.next().cloned().unwrap_or_default() } else { rest.to_owned() };
+                    parsed.values.push((letter, value));
                     break;
                 }
-                made.letters.push(letter);
+                parsed.letters.push(letter);
             }
         }
-        made
+        parsed
     }
 
-    /// The value of a letter.
+    /// The first value of an option.
     #[must_use]
     pub fn value(&self, letter: char) -> Option<String> {
         self.values.iter().find(|(name, _)| *name == letter).map(|(_, value)| value.clone())
     }
 
-    /// The same as a number.
+    /// The first value of an option, as a number.
     #[must_use]
     pub fn number(&self, letter: char) -> Option<usize> {
         self.value(letter)?.parse().ok()

@@ -1,4 +1,4 @@
-//! `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`: what tells one content from another.
+//! Checksums: `md5sum`, `sha1sum`, `sha256sum`, `sha512sum`.
 
 use md5::Md5;
 use sha1::Sha1;
@@ -45,32 +45,30 @@ impl Digest {
 #[derive(Clone, Debug)]
 pub struct Checksum {
     tool: String,
-    under_way: Option<(String, Digest)>,
+    current: Option<(String, Digest)>,
 }
 
 impl Checksum {
-    /// The tool of this name, with nothing read yet.
     #[must_use]
     pub fn new(tool: &str) -> Self {
-        Self { tool: tool.to_owned(), under_way: None }
+        Self { tool: tool.to_owned(), current: None }
     }
 
-    /// Another file begins, or standard input: the one before is done.
-    pub fn begin(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
+    /// Finishes the previous file first. `None` is stdin.
+    pub fn start_file(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
         self.finish(out);
-        self.under_way = Some((file.unwrap_or("-").to_owned(), Digest::new(&self.tool)));
+        self.current = Some((file.unwrap_or("-").to_owned(), Digest::new(&self.tool)));
     }
 
-    /// Takes a piece of it.
-    pub fn take(&mut self, bytes: &[u8]) {
-        if let Some((_, digest)) = &mut self.under_way {
+    pub fn feed(&mut self, bytes: &[u8]) {
+        if let Some((_, digest)) = &mut self.current {
             digest.update(bytes);
         }
     }
 
-    /// Writes the digest and whose it is.
+    /// Writes the digest and the file name.
     pub fn finish(&mut self, out: &mut Vec<u8>) {
-        let Some((file, digest)) = self.under_way.take() else { return };
+        let Some((file, digest)) = self.current.take() else { return };
         let hex = digest.finish().iter().fold(String::new(), |hex, byte| hex + &format!("{byte:02x}"));
         out.extend_from_slice(format!("{hex}  {file}\n").as_bytes());
     }

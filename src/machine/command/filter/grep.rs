@@ -7,55 +7,48 @@ use std::collections::VecDeque;
 use regex::Regex;
 
 use super::arguments::Arguments;
-use crate::command::posix::{Syntax, translated};
+use crate::command::posix_regex::{Syntax, translate_regex};
 
-/// What is shown of each file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Shows {
+enum OutputMode {
     Lines,
     /// `-o`
     Matches,
     /// `-c`
     Count,
     /// `-l`
-    Names,
+    FilesWithMatches,
     /// `-L`
-    OtherNames,
+    FilesWithoutMatch,
     /// `-q`
-    Nothing,
+    Quiet,
 }
 
-/// A `grep` at work.
 #[derive(Clone, Debug)]
 pub struct Grep {
     regex: Regex,
     is_inverted: bool,
-    shows: Shows,
-    numbers: bool,
-    /// Whether lines have the name of their file before them.
-    names: bool,
+    mode: OutputMode,
+    shows_line_numbers: bool,
+    shows_file_names: bool,
     /// `-m`
-    most: u64,
+    max_count: u64,
     before: usize,
     after: usize,
     file: String,
-    /// Whether a file has begun and not ended.
+    /// Whether a file is being read.
     has_file: bool,
-    line: u64,
-    found: u64,
+    line_number: u64,
+    match_count: u64,
     has_found: bool,
-    /// Lines that may still be shown, with their numbers.
-    earlier: VecDeque<(u64, String)>,
-    /// How many lines behind the last match are still to be shown.
-    left: usize,
+    /// Recent lines with their numbers, for `-B`.
+    before_context: VecDeque<(u64, String)>,
+    after_context_left: usize,
     last_shown: u64,
 }
 
 impl Grep {
-    /// The pattern and the switches of a command line; the pattern is taken off `files`.
-    ///
-    /// # Errors
-    /// What is wrong with it.
+    /// Without `-e`, the pattern is removed from the front of `files`.
     pub fn new(arguments: &Arguments, files: &mut Vec<String>) -> Result<Self, String> {
         let mut patterns: Vec<String> =
             arguments.values.iter().filter(|(letter, _)| *letter == 'e').map(|(_, text)| text.clone()).collect();
@@ -69,9 +62,9 @@ impl Grep {
         let syntax = if has('E') || has('P') { Syntax::Extended } else { Syntax::Basic };
         let one = |pattern: &str| match has('F') {
             true => regex::escape(pattern),
-            false => translated(pattern, syntax),
+            false => translate_regex(pattern, syntax),
         };
-        // Each line of a pattern is one of its own.
+        // Each line of a pattern is an alternative.
         let all: Vec<String> = patterns.iter().flat_map(|text| text.split('\n')).map(one).collect();
         let mut pattern = all.join("|");
         if has('w') {
@@ -84,121 +77,124 @@ impl Grep {
         let regex =
             Regex::new(&format!("{case}{pattern}")).map_err(|_| format!("bad regex '{}'", patterns.join("\n")))?;
         let around = arguments.number('C').unwrap_or(0);
-        let shows = match () {
-            () if has('q') => Shows::Nothing,
-            () if has('l') => Shows::Names,
-            () if has('L') => Shows::OtherNames,
-            () if has('c') => Shows::Count,
-            () if has('o') => Shows::Matches,
-            () => Shows::Lines,
+        let mode = match () {
+            () if has('q') => OutputMode::Quiet,
+            () if has('l') => OutputMode::FilesWithMatches,
+            () if has('L') => OutputMode::FilesWithoutMatch,
+            () if has('c') => OutputMode::Count,
+            () if has('o') => OutputMode::Matches,
+            () => OutputMode::Lines,
         };
         Ok(Self {
             regex,
             is_inverted: has('v'),
-            shows,
-            numbers: has('n'),
-            names: has('H') || (!has('h') && (files.len() > 1 || has('r') || has('R'))),
-            most: arguments.number('m').map_or(u64::MAX, |most| most as u64),
+            mode,
+            shows_line_numbers: has('n'),
+            shows_file_names: has('H') || (!has('h') && (files.len() > 1 || has('r') || has('R'))),
+            max_count: arguments.number('m').map_or(u64::MAX, |max_count| max_count as u64),
             before: arguments.number('B').unwrap_or(around),
             after: arguments.number('A').unwrap_or(around),
             file: "(standard input)".to_owned(),
             has_file: false,
-            line: 0,
-            found: 0,
+            line_number: 0,
+            match_count: 0,
             has_found: false,
-            earlier: VecDeque::new(),
-            left: 0,
+            before_context: VecDeque::new(),
+            after_context_left: 0,
             last_shown: 0,
         })
     }
 
-    /// Another file begins.
-    pub fn begin(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
+    pub fn start_file(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
         self.end_file(out);
         self.has_file = true;
         self.file = file.unwrap_or("(standard input)").to_owned();
-        (self.line, self.found, self.left, self.last_shown) = (0, 0, 0, 0);
-        self.earlier.clear();
+        (self.line_number, self.match_count, self.after_context_left, self.last_shown) = (0, 0, 0, 0);
+        self.before_context.clear();
     }
 
     fn end_file(&mut self, out: &mut Vec<u8>) {
         if !std::mem::take(&mut self.has_file) {
             return;
         }
-        let name = if self.names { format!("{}:", self.file) } else { String::new() };
-        match self.shows {
-            Shows::Count => out.extend_from_slice(format!("{name}{}\n", self.found).as_bytes()),
-            Shows::OtherNames if self.found == 0 => out.extend_from_slice(format!("{}\n", self.file).as_bytes()),
+        let name = if self.shows_file_names { format!("{}:", self.file) } else { String::new() };
+        match self.mode {
+            OutputMode::Count => out.extend_from_slice(format!("{name}{}\n", self.match_count).as_bytes()),
+            OutputMode::FilesWithoutMatch if self.match_count == 0 => {
+                out.extend_from_slice(format!("{}\n", self.file).as_bytes())
+            }
             _ => {}
         }
     }
 
-    /// The exit code, after the count if that was asked for.
+    /// Prints the count, if requested, and returns the exit code.
     pub fn finish(&mut self, out: &mut Vec<u8>) -> i32 {
         self.end_file(out);
         i32::from(!self.has_found)
     }
 
-    /// One line; `false` when no more is wanted.
-    pub fn line(&mut self, line: &str, out: &mut Vec<u8>) -> bool {
-        self.line += 1;
-        if self.found >= self.most {
-            // No more is looked for; what follows the last match is still shown.
-            self.show_behind(line, out);
-            return self.left > 0 || self.names;
+    /// Returns `false` if no more input is needed.
+    pub fn feed_line(&mut self, line: &str, out: &mut Vec<u8>) -> bool {
+        self.line_number += 1;
+        if self.match_count >= self.max_count {
+            // The `-m` limit is reached, but trailing context is still printed.
+            self.print_after_context(line, out);
+            return self.after_context_left > 0 || self.shows_file_names;
         }
         if self.regex.is_match(line) == self.is_inverted {
-            if !self.show_behind(line, out) && self.before > 0 {
-                self.earlier.push_back((self.line, line.to_owned()));
-                if self.earlier.len() > self.before {
-                    self.earlier.pop_front();
+            if !self.print_after_context(line, out) && self.before > 0 {
+                self.before_context.push_back((self.line_number, line.to_owned()));
+                if self.before_context.len() > self.before {
+                    self.before_context.pop_front();
                 }
             }
             return true;
         }
-        self.found += 1;
+        self.match_count += 1;
         let had_found = std::mem::replace(&mut self.has_found, true);
-        match self.shows {
-            Shows::Nothing => return false,
-            Shows::Names if self.found == 1 => out.extend_from_slice(format!("{}\n", self.file).as_bytes()),
-            Shows::Names => {}
-            Shows::Matches if !self.is_inverted => {
+        match self.mode {
+            OutputMode::Quiet => return false,
+            OutputMode::FilesWithMatches if self.match_count == 1 => {
+                out.extend_from_slice(format!("{}\n", self.file).as_bytes())
+            }
+            OutputMode::FilesWithMatches => {}
+            OutputMode::Matches if !self.is_inverted => {
                 let found = self.regex.find_iter(line).filter(|found| !found.is_empty());
                 for found in found.map(|found| found.range()).collect::<Vec<_>>() {
-                    self.show(self.line, &line[found], ':', out);
+                    self.print_line(self.line_number, &line[found], ':', out);
                 }
             }
-            Shows::Lines => {
-                let earlier = std::mem::take(&mut self.earlier);
-                let first = earlier.front().map_or(self.line, |(number, _)| *number);
-                // Nothing was shown of this file yet: then it was of another one.
-                let is_apart = had_found && (self.last_shown == 0 || first > self.last_shown + 1);
-                if (self.before > 0 || self.after > 0) && is_apart {
+            OutputMode::Lines => {
+                let before_context = std::mem::take(&mut self.before_context);
+                let first = before_context.front().map_or(self.line_number, |(number, _)| *number);
+                // `last_shown == 0`: the previous match was in another file.
+                let has_gap = had_found && (self.last_shown == 0 || first > self.last_shown + 1);
+                if (self.before > 0 || self.after > 0) && has_gap {
                     out.extend_from_slice(b"--\n");
                 }
-                earlier.iter().for_each(|(number, line)| self.show(*number, line, '-', out));
-                self.show(self.line, line, ':', out);
-                self.left = self.after;
+                before_context.iter().for_each(|(number, line)| self.print_line(*number, line, '-', out));
+                self.print_line(self.line_number, line, ':', out);
+                self.after_context_left = self.after;
             }
             _ => {}
         }
-        self.found < self.most || self.left > 0 || self.names
+        self.match_count < self.max_count || self.after_context_left > 0 || self.shows_file_names
     }
 
-    /// Shows a line if it is one of those behind a match that are wanted.
-    fn show_behind(&mut self, line: &str, out: &mut Vec<u8>) -> bool {
-        let is_wanted = self.left > 0;
+    /// Prints the line if it is within `-A` of a match, and returns whether it was.
+    fn print_after_context(&mut self, line: &str, out: &mut Vec<u8>) -> bool {
+        let is_wanted = self.after_context_left > 0;
         if is_wanted {
-            self.left -= 1;
-            self.show(self.line, line, '-', out);
+            self.after_context_left -= 1;
+            self.print_line(self.line_number, line, '-', out);
         }
         is_wanted
     }
 
-    fn show(&mut self, number: u64, line: &str, mark: char, out: &mut Vec<u8>) {
+    fn print_line(&mut self, number: u64, line: &str, mark: char, out: &mut Vec<u8>) {
         self.last_shown = number;
-        let name = if self.names { format!("{}{mark}", self.file) } else { String::new() };
-        let number = if self.numbers { format!("{number}{mark}") } else { String::new() };
+        let name = if self.shows_file_names { format!("{}{mark}", self.file) } else { String::new() };
+        let number = if self.shows_line_numbers { format!("{number}{mark}") } else { String::new() };
         out.extend_from_slice(format!("{name}{number}{line}\n").as_bytes());
     }
 }

@@ -1,53 +1,48 @@
-//! Lines in another shape: `fold`, `nl`, `rev`, `tac`.
+//! Line layout filters: `fold`, `nl`, `rev`, `tac`.
 
 use super::arguments::Arguments;
 use crate::image::executable::Flavour;
 
-/// Nobody keeps a longer line, or more lines to turn them round.
-const KEPT_MAX: usize = 8 << 20;
+/// The most bytes buffered for one line, or for the whole input of `tac`.
+const BUFFER_MAX: usize = 8 << 20;
 
 /// The widest number or line.
 const WIDTH_MAX: usize = 10_000;
 
 #[derive(Clone, Debug)]
-enum Shape {
+enum Mode {
     Fold {
         width: usize,
-        /// `-s`: between words where there are any.
+        /// `-s`: breaks between words where possible.
         at_spaces: bool,
     },
-    Numbers {
+    Nl {
         next: i64,
         step: i64,
         width: usize,
         separator: String,
         /// `-b`: `a` all lines, `t` those that are not empty, `n` none.
-        which: char,
+        body_style: char,
         /// `-n`: `ln`, `rn`, `rz`
         format: String,
     },
-    /// Letters from the last to the first.
+    /// Reverses each line.
     Rev,
-    /// Lines from the last to the first.
+    /// Reverses the order of lines.
     Tac,
 }
 
-/// Such a tool at work.
 #[derive(Clone, Debug)]
 pub struct Layout {
-    shape: Shape,
-    /// A line that has not ended; of `tac` all of them.
-    rest: Vec<u8>,
+    mode: Mode,
+    /// An incomplete line, or the whole input of `tac`.
+    buffer: Vec<u8>,
 }
 
 impl Layout {
-    /// The tool of this name.
-    ///
-    /// # Errors
-    /// What is wrong with its options.
     pub fn new(name: &str, arguments: &Arguments, flavour: Flavour) -> Result<Self, String> {
-        let number = |letter: char, usual: usize, what: &str| match arguments.value(letter) {
-            None => Ok(usual),
+        let number = |letter: char, fallback: usize, what: &str| match arguments.value(letter) {
+            None => Ok(fallback),
             Some(text) => match (text.parse::<usize>(), flavour) {
                 (Ok(number @ 1..=WIDTH_MAX), _) => Ok(number),
                 (Ok(number), Flavour::Busybox) => Err(format!("number {number} is not in 1..{WIDTH_MAX} range")),
@@ -56,70 +51,69 @@ impl Layout {
                 (Err(_), _) => Err(format!("invalid {what}: '{text}'")),
             },
         };
-        let whole =
-            |letter: char, usual: i64| arguments.value(letter).and_then(|text| text.parse().ok()).unwrap_or(usual);
-        let shape = match name {
+        let integer = |letter: char, fallback: i64| {
+            arguments.value(letter).and_then(|text| text.parse().ok()).unwrap_or(fallback)
+        };
+        let mode = match name {
             "fold" => {
-                Shape::Fold { width: number('w', 80, "number of columns")?, at_spaces: arguments.letters.contains('s') }
+                Mode::Fold { width: number('w', 80, "number of columns")?, at_spaces: arguments.letters.contains('s') }
             }
-            "nl" => Shape::Numbers {
-                next: whole('v', 1),
-                step: whole('i', 1),
+            "nl" => Mode::Nl {
+                next: integer('v', 1),
+                step: integer('i', 1),
                 width: number('w', 6, "line number field width")?,
                 separator: arguments.value('s').unwrap_or_else(|| "\t".to_owned()),
-                which: arguments.value('b').and_then(|text| text.chars().next()).unwrap_or('t'),
+                body_style: arguments.value('b').and_then(|text| text.chars().next()).unwrap_or('t'),
                 format: arguments.value('n').unwrap_or_else(|| "rn".to_owned()),
             },
-            "rev" => Shape::Rev,
-            _ => Shape::Tac,
+            "rev" => Mode::Rev,
+            _ => Mode::Tac,
         };
-        Ok(Self { shape, rest: Vec::new() })
+        Ok(Self { mode, buffer: Vec::new() })
     }
 
-    /// Whether it holds more than anybody can.
-    pub(super) fn is_full(&self) -> bool {
-        self.rest.len() > KEPT_MAX
+    pub(super) fn is_out_of_memory(&self) -> bool {
+        self.buffer.len() > BUFFER_MAX
     }
 
-    /// Another file begins: what comes last of the one before has come.
-    pub(super) fn begin(&mut self, out: &mut Vec<u8>) {
-        if !matches!(self.shape, Shape::Numbers { .. }) {
+    /// Flushes what remains of the previous file.
+    pub(super) fn start_file(&mut self, out: &mut Vec<u8>) {
+        if !matches!(self.mode, Mode::Nl { .. }) {
             self.finish(out);
         }
     }
 
-    /// Takes a piece of the input.
-    pub(super) fn take(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
-        self.rest.extend_from_slice(bytes);
-        if let Shape::Tac = self.shape {
+    pub(super) fn feed(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
+        self.buffer.extend_from_slice(bytes);
+        if let Mode::Tac = self.mode {
             return;
         }
-        let whole = self.rest.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
-        let lines: Vec<u8> = self.rest.drain(..whole).collect();
+        let complete_len = self.buffer.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
+        let lines: Vec<u8> = self.buffer.drain(..complete_len).collect();
         for line in lines.split_inclusive(|byte| *byte == b'\n') {
-            self.line(line, out);
+            self.write_line(line, out);
         }
     }
 
     /// Writes what is left.
     pub(super) fn finish(&mut self, out: &mut Vec<u8>) {
-        let rest = std::mem::take(&mut self.rest);
-        match self.shape {
-            Shape::Tac => {
-                rest.split_inclusive(|byte| *byte == b'\n').rev().for_each(|line| out.extend_from_slice(line))
+        let buffer = std::mem::take(&mut self.buffer);
+        match self.mode {
+            Mode::Tac => {
+                buffer.split_inclusive(|byte| *byte == b'\n').rev().for_each(|line| out.extend_from_slice(line))
             }
-            _ if rest.is_empty() => {}
-            _ => self.line(&rest, out),
+            _ if buffer.is_empty() => {}
+            _ => self.write_line(&buffer, out),
         }
     }
 
-    fn line(&mut self, line: &[u8], out: &mut Vec<u8>) {
+    fn write_line(&mut self, line: &[u8], out: &mut Vec<u8>) {
         let (text, end) = line.strip_suffix(b"\n").map_or((line, &b""[..]), |text| (text, &b"\n"[..]));
-        match &mut self.shape {
-            Shape::Fold { width, at_spaces } => folded(text, *width, *at_spaces, out),
-            Shape::Numbers { next, step, width, separator, which, format } => {
+        match &mut self.mode {
+            Mode::Fold { width, at_spaces } => fold_line(text, *width, *at_spaces, out),
+            Mode::Nl { next, step, width, separator, body_style, format } => {
                 let width = *width;
-                let is_counted = *which == 'a' || *which == 't' && !text.is_empty();
+                let is_counted = *body_style == 'a' || *body_style == 't' && !text.is_empty();
                 if is_counted {
                     let number = match format.as_str() {
                         "ln" => format!("{next:<width$}"),
@@ -132,17 +126,16 @@ impl Layout {
                     out.extend_from_slice(" ".repeat(width + separator.len()).as_bytes());
                 }
                 out.extend_from_slice(text);
-                // The last line gets an end where it has none.
+                // `nl` adds a missing final newline.
                 return out.push(b'\n');
             }
-            Shape::Rev => out.extend(String::from_utf8_lossy(text).chars().rev().collect::<String>().into_bytes()),
-            Shape::Tac => {}
+            Mode::Rev => out.extend(String::from_utf8_lossy(text).chars().rev().collect::<String>().into_bytes()),
+            Mode::Tac => {}
         }
         out.extend_from_slice(end);
     }
 }
 
-/// Which column comes behind a byte.
 fn column_after(column: usize, byte: u8) -> usize {
     match byte {
         b'\t' => column + 8 - column % 8,
@@ -152,7 +145,7 @@ fn column_after(column: usize, byte: u8) -> usize {
     }
 }
 
-fn folded(text: &[u8], width: usize, at_spaces: bool, out: &mut Vec<u8>) {
+fn fold_line(text: &[u8], width: usize, at_spaces: bool, out: &mut Vec<u8>) {
     let (mut from, mut column, mut at) = (0, 0, 0);
     while at < text.len() {
         let next = column_after(column, text[at]);

@@ -7,7 +7,7 @@ pub mod checksum;
 pub mod grep;
 pub mod layout;
 pub mod od;
-pub mod plan;
+pub mod parse;
 pub mod sed;
 pub mod sort;
 pub mod wc;
@@ -19,74 +19,65 @@ use self::checksum::Checksum;
 use self::grep::Grep;
 use self::layout::Layout;
 use self::od::Od;
-pub use self::plan::{Plan, plan};
+pub use self::parse::{FilterCommand, parse_filter};
 use self::sed::Sed;
 use self::sort::Sort;
 use self::wc::Wc;
 
-/// A filter under way.
+/// The state of a running filter.
 #[derive(Clone, Debug)]
 pub enum Filter {
-    /// Everything, as it comes.
     Cat,
     /// The first lines.
     Head(usize),
     /// All but the last lines (`head -n -2`).
-    HeadBut(usize, VecDeque<String>),
+    HeadExceptLast(usize, VecDeque<String>),
     /// The last lines, kept until the end.
     Tail(usize, VecDeque<Vec<u8>>),
     /// From this line on.
     TailFrom(usize, usize),
-    /// Lines that match.
     Grep(Grep),
-    /// Lines in another shape.
+    /// `fold`, `nl`, `rev`, `tac`.
     Layout(Layout),
-    /// Counts of lines, words, bytes.
     Wc(Wc),
-    /// Bytes made visible.
     Od(Od),
-    /// Bytes in 64 letters, and back.
     Base64(Base64),
-    /// What tells one content from another.
     Checksum(Checksum),
     /// All lines, sorted at the end.
     Sort(Sort),
     /// Runs of equal lines.
     Uniq {
-        /// The line before.
+        /// The previous line.
         last: Option<String>,
-        /// How often it came.
+        /// The length of the current run.
         count: u64,
-        /// Whether that is shown.
+        /// `-c`
         shows_count: bool,
-        /// `-d`: only what came more than once; `-u`: only what did not.
-        only: Option<bool>,
+        /// `Some(true)` for `-d`, `Some(false)` for `-u`.
+        only_repeated: Option<bool>,
     },
     /// Fields of each line.
     Cut {
-        /// What parts fields.
         delimiter: char,
-        /// From which field, or character, to which; from 1.
+        /// Inclusive, 1-based ranges of fields or characters.
         ranges: Vec<(usize, usize)>,
-        /// Whether characters are meant.
+        /// Selects characters instead of fields.
         is_chars: bool,
         /// `-s`: lines without a delimiter are left out.
-        is_strict: bool,
+        only_delimited: bool,
     },
     /// Characters replaced or deleted.
     Tr {
-        /// What is looked for.
+        /// The first set.
         from: Vec<char>,
-        /// What takes its place.
+        /// The second set.
         to: Vec<char>,
-        /// Whether it is deleted.
         deletes: bool,
-        /// `-s`: of several equal ones in a row only the first stays; the last one written.
+        /// `Some` with `-s`; holds the last character written, whose repeats are dropped.
         squeezes: Option<Option<char>>,
-        /// `-c`: everything but what is looked for.
+        /// `-c`: complements the first set.
         is_inverted: bool,
     },
-    /// Commands on each line.
     Sed(Box<Sed>),
     /// The first bytes (`head -c`).
     HeadBytes(usize),
@@ -112,70 +103,68 @@ impl Filter {
         )
     }
 
-    /// Whether it is still at work on what it has, and wants no more for now.
+    /// Whether the filter must be resumed before it accepts more input.
     #[must_use]
     pub fn is_busy(&self) -> bool {
         matches!(self, Self::Sed(sed) if sed.is_busy())
     }
 
-    /// Whether it holds more than anybody can.
     #[must_use]
-    pub fn is_full(&self) -> bool {
+    pub fn is_out_of_memory(&self) -> bool {
         match self {
-            Self::Sed(sed) => sed.is_full(),
-            Self::Layout(layout) => layout.is_full(),
+            Self::Sed(sed) => sed.is_out_of_memory(),
+            Self::Layout(layout) => layout.is_out_of_memory(),
             _ => false,
         }
     }
 
-    /// Whether no byte more is wanted.
+    /// Whether the filter needs no more bytes.
     #[must_use]
-    pub fn has_enough(&self) -> bool {
+    pub fn is_done(&self) -> bool {
         matches!(self, Self::HeadBytes(0))
     }
 
-    /// Goes on with what it has.
-    pub fn go_on(&mut self, out: &mut Vec<u8>) {
+    /// Continues the work of a busy filter.
+    pub fn resume(&mut self, out: &mut Vec<u8>) {
         if let Self::Sed(sed) = self {
-            sed.go_on(out);
+            sed.resume(out);
         }
     }
 
-    /// Whether it needs all of its input before it can say anything.
     #[must_use]
-    pub fn keeps_everything(&self) -> bool {
+    pub fn buffers_all_input(&self) -> bool {
         matches!(self, Self::Sort(_) | Self::Od(_) | Self::Base64(_))
     }
 
-    /// Another file begins, or standard input.
-    pub fn begin(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
+    /// `None` is stdin.
+    pub fn start_file(&mut self, file: Option<&str>, out: &mut Vec<u8>) {
         match self {
-            Self::Wc(wc) => wc.begin(file),
-            Self::Grep(grep) => grep.begin(file, out),
-            Self::Checksum(checksum) => checksum.begin(file, out),
-            Self::Layout(layout) => layout.begin(out),
+            Self::Wc(wc) => wc.start_file(file),
+            Self::Grep(grep) => grep.start_file(file, out),
+            Self::Checksum(checksum) => checksum.start_file(file, out),
+            Self::Layout(layout) => layout.start_file(out),
             _ => {}
         }
     }
 
-    /// Bytes that need no lines.
-    pub fn bytes(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
+    /// Input for filters that are not line-oriented.
+    pub fn feed_bytes(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
         let (from, to, deletes, squeezes, is_inverted) = match self {
             Self::Tr { from, to, deletes, squeezes, is_inverted } => (from, to, deletes, squeezes, is_inverted),
-            Self::Wc(wc) => return wc.count(bytes),
-            Self::Od(od) => return od.take(bytes),
-            Self::Base64(base64) => return base64.take(bytes),
-            Self::Checksum(checksum) => return checksum.take(bytes),
-            Self::Layout(layout) => return layout.take(bytes, out),
+            Self::Wc(wc) => return wc.feed(bytes),
+            Self::Od(od) => return od.feed(bytes),
+            Self::Base64(base64) => return base64.feed(bytes),
+            Self::Checksum(checksum) => return checksum.feed(bytes),
+            Self::Layout(layout) => return layout.feed(bytes, out),
             Self::HeadBytes(left) => {
                 let count = bytes.len().min(*left);
                 *left -= count;
                 return out.extend_from_slice(&bytes[..count]);
             }
-            Self::TailBytes(count, kept) => {
-                kept.extend(bytes);
-                let extra = kept.len().saturating_sub(*count);
-                return drop(kept.drain(..extra));
+            Self::TailBytes(count, buffered) => {
+                buffered.extend(bytes);
+                let extra = buffered.len().saturating_sub(*count);
+                return drop(buffered.drain(..extra));
             }
             _ => return out.extend_from_slice(bytes),
         };
@@ -184,121 +173,120 @@ impl Filter {
             .filter_map(|c| {
                 let found = from.iter().position(|from| *from == c);
                 let found = if *is_inverted { if found.is_none() { Some(usize::MAX) } else { None } } else { found };
-                let made = match found {
+                let translated = match found {
                     Some(_) if *deletes => return None,
                     Some(at) => to.get(at).or(to.last()).copied().unwrap_or(c),
                     None => c,
                 };
                 if let Some(last) = squeezes {
-                    let is_again = found.is_some() && *last == Some(made);
-                    *last = found.map(|_| made);
-                    return (!is_again).then_some(made);
+                    let is_repeat = found.is_some() && *last == Some(translated);
+                    *last = found.map(|_| translated);
+                    return (!is_repeat).then_some(translated);
                 }
-                Some(made)
+                Some(translated)
             })
             .collect::<String>();
         out.extend_from_slice(changed.as_bytes());
     }
 
-    /// One line, without its end; `false` when no more is wanted.
-    pub fn line(&mut self, line: &[u8], out: &mut Vec<u8>) -> bool {
+    /// Processes a line without its newline. Returns `false` if no more input is needed.
+    pub fn feed_line(&mut self, line: &[u8], out: &mut Vec<u8>) -> bool {
         let text = String::from_utf8_lossy(line).into_owned();
-        let mut say = |text: &str| {
+        let mut print = |text: &str| {
             out.extend_from_slice(text.as_bytes());
             out.push(b'\n');
         };
         match self {
             Self::Head(left) => {
                 if *left > 0 {
-                    say(&text);
+                    print(&text);
                     *left -= 1;
                 }
                 return *left > 0;
             }
-            Self::HeadBut(count, kept) => {
-                kept.push_back(text);
-                if kept.len() > *count
-                    && let Some(line) = kept.pop_front()
+            Self::HeadExceptLast(count, buffered) => {
+                buffered.push_back(text);
+                if buffered.len() > *count
+                    && let Some(line) = buffered.pop_front()
                 {
-                    say(&line);
+                    print(&line);
                 }
             }
-            Self::Tail(count, kept) => {
-                kept.push_back(line.to_vec());
-                if kept.len() > *count {
-                    kept.pop_front();
+            Self::Tail(count, buffered) => {
+                buffered.push_back(line.to_vec());
+                if buffered.len() > *count {
+                    buffered.pop_front();
                 }
             }
             Self::TailFrom(from, seen) => {
                 *seen += 1;
                 if *seen >= *from {
-                    say(&text);
+                    print(&text);
                 }
             }
-            Self::Grep(grep) => return grep.line(&text, out),
-            Self::Sort(sort) => sort.line(text),
-            Self::Uniq { last, count, shows_count, only } => {
+            Self::Grep(grep) => return grep.feed_line(&text, out),
+            Self::Sort(sort) => sort.feed_line(text),
+            Self::Uniq { last, count, shows_count, only_repeated } => {
                 if last.as_ref() == Some(&text) {
                     *count += 1;
                 } else {
                     if let Some(last) = last.replace(text) {
-                        say_run(&last, *count, *shows_count, *only, out);
+                        print_uniq_line(&last, *count, *shows_count, *only_repeated, out);
                     }
                     *count = 1;
                 }
             }
-            Self::Cut { delimiter, ranges, is_chars, is_strict } => {
+            Self::Cut { delimiter, ranges, is_chars, only_delimited } => {
                 let is_in = |at: usize| ranges.iter().any(|(from, to)| (*from..=*to).contains(&at));
                 let wanted = |(at, part)| is_in(at).then_some(part);
                 if *is_chars {
-                    say(&(1..).zip(text.chars()).filter_map(wanted).collect::<String>());
+                    print(&(1..).zip(text.chars()).filter_map(wanted).collect::<String>());
                 } else if text.contains(*delimiter) {
                     let parts = (1..).zip(text.split(*delimiter));
                     let parts: Vec<&str> = parts.filter_map(|(at, part)| is_in(at).then_some(part)).collect();
-                    say(&parts.join(&delimiter.to_string()));
-                } else if !*is_strict {
+                    print(&parts.join(&delimiter.to_string()));
+                } else if !*only_delimited {
                     // A line without a delimiter is one whole field.
-                    say(&text);
+                    print(&text);
                 }
             }
-            Self::Sed(sed) => return sed.line(text, out),
+            Self::Sed(sed) => return sed.feed_line(text, out),
             // The others take bytes as they come.
-            _ => say(&text),
+            _ => print(&text),
         }
         true
     }
 
-    /// The end of the input; the exit code.
+    /// Handles the end of the input and returns the exit code.
     pub fn finish(&mut self, out: &mut Vec<u8>) -> i32 {
-        let mut say = |text: &str| {
+        let mut print = |text: &str| {
             out.extend_from_slice(text.as_bytes());
             out.push(b'\n');
         };
         match self {
-            Self::Tail(_, kept) => kept.drain(..).for_each(|line| say(&String::from_utf8_lossy(&line))),
+            Self::Tail(_, buffered) => buffered.drain(..).for_each(|line| print(&String::from_utf8_lossy(&line))),
             Self::Grep(grep) => return grep.finish(out),
-            Self::Wc(wc) => out.extend_from_slice(wc.table().as_bytes()),
-            Self::Od(od) => out.extend_from_slice(od.table().as_bytes()),
+            Self::Wc(wc) => out.extend_from_slice(wc.render().as_bytes()),
+            Self::Od(od) => out.extend_from_slice(od.render().as_bytes()),
             Self::Base64(base64) => return base64.finish(out),
             Self::Checksum(checksum) => checksum.finish(out),
             Self::Layout(layout) => layout.finish(out),
-            Self::Sort(sort) => sort.finish().iter().for_each(|line| say(line)),
-            Self::Uniq { last, count, shows_count, only } => {
+            Self::Sort(sort) => sort.finish().iter().for_each(|line| print(line)),
+            Self::Uniq { last, count, shows_count, only_repeated } => {
                 if let Some(last) = last.take() {
-                    say_run(&last, *count, *shows_count, *only, out);
+                    print_uniq_line(&last, *count, *shows_count, *only_repeated, out);
                 }
             }
             Self::Sed(sed) => return sed.finish(out),
-            Self::TailBytes(_, kept) => out.extend(kept.drain(..)),
+            Self::TailBytes(_, buffered) => out.extend(buffered.drain(..)),
             _ => {}
         }
         0
     }
 }
 
-/// A line of `uniq`.
-fn say_run(line: &str, count: u64, shows_count: bool, only: Option<bool>, out: &mut Vec<u8>) {
-    if only.is_none_or(|is_repeated| is_repeated == (count > 1)) {
+fn print_uniq_line(line: &str, count: u64, shows_count: bool, only_repeated: Option<bool>, out: &mut Vec<u8>) {
+    if only_repeated.is_none_or(|is_repeated| is_repeated == (count > 1)) {
         let text = if shows_count { format!("{count:>7} {line}\n") } else { format!("{line}\n") };
         out.extend_from_slice(text.as_bytes());
     }
@@ -311,14 +299,14 @@ mod tests {
 
     fn filter(line: &str, input: &str) -> (String, i32) {
         let argv: Vec<String> = line.split(' ').map(str::to_owned).collect();
-        let mut plan = plan(&argv, Flavour::Busybox).unwrap().unwrap();
+        let mut plan = parse_filter(&argv, Flavour::Busybox).unwrap().unwrap();
         let mut out = Vec::new();
-        plan.filter.begin(None, &mut out);
+        plan.filter.start_file(None, &mut out);
         if plan.filter.takes_bytes() {
-            plan.filter.bytes(input.as_bytes(), &mut out);
+            plan.filter.feed_bytes(input.as_bytes(), &mut out);
         } else {
             for line in input.lines() {
-                if !plan.filter.line(line.as_bytes(), &mut out) {
+                if !plan.filter.feed_line(line.as_bytes(), &mut out) {
                     break;
                 }
             }

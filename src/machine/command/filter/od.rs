@@ -1,24 +1,21 @@
-//! `od`: bytes as they are, so that what a screen hides can be seen.
+//! `od`: dumps bytes as characters, hexadecimal or octal.
 //!
-//! **Not modelled:** other formats than `-c`, `-t x1`, and octal words of two bytes, which is what comes without an option.
+//! **Not modelled.** Formats other than `-c`, `-t x1` and the default, two-byte octal words.
 
 use std::fmt::Write as _;
 
-/// Bytes in a row.
-const ROW: usize = 16;
+const BYTES_PER_ROW: usize = 16;
 
-/// How bytes are shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Format {
-    /// Characters, and escapes for what has no sign.
+    /// Nonprinting characters are escaped.
     Characters,
     /// Hexadecimal bytes.
     Hexadecimal,
-    /// Octal words of two bytes, the lower byte first.
+    /// Two-byte little-endian words.
     Octal,
 }
 
-/// A dump under way.
 #[derive(Clone, Debug)]
 pub struct Od {
     format: Format,
@@ -27,8 +24,6 @@ pub struct Od {
 }
 
 impl Od {
-    /// Nothing seen yet.
-    ///
     /// # Errors
     /// Formats that are not modelled.
     pub fn new(letters: &str, format: Option<&str>, base: Option<&str>) -> Result<Self, String> {
@@ -42,19 +37,18 @@ impl Od {
         Ok(Self { format, shows_offsets: base != Some("n"), bytes: Vec::new() })
     }
 
-    /// Takes a piece of the input.
-    pub fn take(&mut self, bytes: &[u8]) {
+    pub fn feed(&mut self, bytes: &[u8]) {
         self.bytes.extend_from_slice(bytes);
     }
 
-    /// What is printed at the end. Rows that are equal to the one before them are one asterisk.
+    /// Repeated rows collapse into one asterisk.
     #[must_use]
-    pub fn table(&self) -> String {
+    pub fn render(&self) -> String {
         let mut text = String::new();
         let mut last: Option<&[u8]> = None;
         let mut is_starred = false;
-        for (number, row) in self.bytes.chunks(ROW).enumerate() {
-            if last == Some(row) && row.len() == ROW {
+        for (number, row) in self.bytes.chunks(BYTES_PER_ROW).enumerate() {
+            if last == Some(row) && row.len() == BYTES_PER_ROW {
                 if !is_starred {
                     text.push_str("*\n");
                 }
@@ -62,26 +56,28 @@ impl Od {
                 continue;
             }
             (last, is_starred) = (Some(row), false);
-            self.offset(number * ROW, &mut text);
-            self.row(row, &mut text);
+            self.write_offset(number * BYTES_PER_ROW, &mut text);
+            self.write_row(row, &mut text);
             text.push('\n');
         }
         if self.shows_offsets {
-            self.offset(self.bytes.len(), &mut text);
+            self.write_offset(self.bytes.len(), &mut text);
             text.push('\n');
         }
         text
     }
 
-    fn offset(&self, at: usize, text: &mut String) {
+    fn write_offset(&self, at: usize, text: &mut String) {
         if self.shows_offsets {
             write!(text, "{at:07o}").unwrap_or_default();
         }
     }
 
-    fn row(&self, row: &[u8], text: &mut String) {
+    fn write_row(&self, row: &[u8], text: &mut String) {
         match self.format {
-            Format::Characters => row.iter().for_each(|byte| write!(text, " {:>3}", sign(*byte)).unwrap_or_default()),
+            Format::Characters => {
+                row.iter().for_each(|byte| write!(text, " {:>3}", escape_byte(*byte)).unwrap_or_default())
+            }
             Format::Hexadecimal => row.iter().for_each(|byte| write!(text, " {byte:02x}").unwrap_or_default()),
             Format::Octal => {
                 for pair in row.chunks(2) {
@@ -93,7 +89,7 @@ impl Od {
     }
 }
 
-fn sign(byte: u8) -> String {
+fn escape_byte(byte: u8) -> String {
     match byte {
         0 => r"\0".into(),
         7 => r"\a".into(),
@@ -114,12 +110,12 @@ mod tests {
 
     fn od(letters: &str, format: Option<&str>, base: Option<&str>, text: &str) -> String {
         let mut od = Od::new(letters, format, base).unwrap();
-        od.take(text.as_bytes());
-        od.table()
+        od.feed(text.as_bytes());
+        od.render()
     }
 
     #[test]
-    fn what_cannot_be_seen_is_seen() {
+    fn dumps_nonprinting_bytes() {
         assert_eq!(od("c", None, None, "tulip\n"), "0000000   t   u   l   i   p  \\n\n0000006\n");
         assert_eq!(od("", Some("x1"), Some("n"), "hi\r\n"), " 68 69 0d 0a\n");
         assert_eq!(od("", None, None, "abc"), "0000000 061141 000143\n0000003\n");

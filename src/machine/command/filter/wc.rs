@@ -7,13 +7,12 @@ const BUSYBOX_WIDTH: usize = 9;
 /// Width of a column of GNU when the size of an input is not known beforehand. Source: `src/wc.c`, `compute_number_width`.
 const GNU_WIDTH: usize = 7;
 
-/// Counts under way.
 #[derive(Clone, Debug)]
 pub struct Wc {
     flavour: Flavour,
-    /// Letters of what is shown; none shows lines, words and bytes.
-    shows: String,
-    /// What was counted, by file; without a name it is standard input.
+    /// The option letters; empty selects lines, words and bytes.
+    flags: String,
+    /// Counts per file; `None` is stdin.
     counted: Vec<(Option<String>, Counts)>,
     is_in_word: bool,
 }
@@ -26,20 +25,17 @@ struct Counts {
 }
 
 impl Wc {
-    /// Nothing counted yet.
     #[must_use]
-    pub fn new(shows: &str, flavour: Flavour) -> Self {
-        Self { flavour, shows: shows.to_owned(), counted: Vec::new(), is_in_word: false }
+    pub fn new(flags: &str, flavour: Flavour) -> Self {
+        Self { flavour, flags: flags.to_owned(), counted: Vec::new(), is_in_word: false }
     }
 
-    /// Another file begins.
-    pub fn begin(&mut self, file: Option<&str>) {
+    pub fn start_file(&mut self, file: Option<&str>) {
         self.counted.push((file.map(str::to_owned), Counts::default()));
         self.is_in_word = false;
     }
 
-    /// Counts a piece of the present file.
-    pub fn count(&mut self, bytes: &[u8]) {
+    pub fn feed(&mut self, bytes: &[u8]) {
         let Some((_, counts)) = self.counted.last_mut() else { return };
         counts.bytes += bytes.len() as u64;
         for byte in bytes {
@@ -50,9 +46,8 @@ impl Wc {
         }
     }
 
-    /// What is printed at the end.
     #[must_use]
-    pub fn table(&self) -> String {
+    pub fn render(&self) -> String {
         let mut rows = self.counted.clone();
         if rows.len() > 1 {
             let mut total = Counts::default();
@@ -63,11 +58,11 @@ impl Wc {
             }
             rows.push((Some("total".to_owned()), total));
         }
-        rows.iter().map(|(name, counts)| self.row(name.as_deref(), counts)).collect()
+        rows.iter().map(|(name, counts)| self.format_row(name.as_deref(), counts)).collect()
     }
 
-    fn row(&self, name: Option<&str>, counts: &Counts) -> String {
-        let wanted = |letter| self.shows.is_empty() || self.shows.contains(letter);
+    fn format_row(&self, name: Option<&str>, counts: &Counts) -> String {
+        let wanted = |letter| self.flags.is_empty() || self.flags.contains(letter);
         let all = [('l', counts.lines), ('w', counts.words), ('c', counts.bytes)];
         let shown: Vec<u64> = all.into_iter().filter(|(letter, _)| wanted(*letter)).map(|(_, count)| count).collect();
         let width = self.width(shown.len());
@@ -96,24 +91,24 @@ impl Wc {
 mod tests {
     use super::*;
 
-    fn wc(shows: &str, flavour: Flavour, files: &[(Option<&str>, &str)]) -> String {
-        let mut wc = Wc::new(shows, flavour);
+    fn wc(flags: &str, flavour: Flavour, files: &[(Option<&str>, &str)]) -> String {
+        let mut wc = Wc::new(flags, flavour);
         for (name, text) in files {
-            wc.begin(*name);
-            wc.count(text.as_bytes());
+            wc.start_file(*name);
+            wc.feed(text.as_bytes());
         }
-        wc.table()
+        wc.render()
     }
 
     #[test]
-    fn a_last_line_without_an_end_has_bytes_but_is_no_line() {
+    fn an_unterminated_line_counts_as_bytes_only() {
         assert_eq!(wc("c", Flavour::Busybox, &[(None, "tulip")]), "5\n");
         assert_eq!(wc("c", Flavour::Busybox, &[(Some("/etc/db/password"), "tulip\n")]), "6 /etc/db/password\n");
         assert_eq!(wc("l", Flavour::Gnu, &[(None, "a\nb")]), "1\n");
     }
 
     #[test]
-    fn several_columns_are_aligned_as_each_of_the_two_does_it() {
+    fn columns_align_as_in_busybox_and_gnu() {
         assert_eq!(wc("", Flavour::Busybox, &[(None, "hi\n")]), "        1         1         3\n");
         assert_eq!(wc("", Flavour::Gnu, &[(None, "hi\n")]), "      1       1       3\n");
         assert_eq!(

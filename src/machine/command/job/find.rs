@@ -1,192 +1,188 @@
-//! `find`: a walk through folders, with tests and actions for what it meets.
+//! `find`: walks directory trees and evaluates tests and actions for each file.
 //!
-//! Folders are walked in the order of names; a real one takes them as they lie on the disk.
+//! Directories are walked in name order; the real tool uses the order on disk.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use super::criteria::{Criterion, Than, Wanted, read};
-use super::{Progress, complain, say};
-use crate::command::{Context, Refusal};
-use crate::fs::view::Found;
+use super::find_expression::{Comparison, Expression, Options, parse_options};
+use super::{Progress, print, print_error};
+use crate::command::{CommandError, Context};
+use crate::fs::view::NodeRef;
 use crate::fs::{Errno, Meta, View, path};
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
-use crate::kernel::process::{Ending, HostPid, Waiting};
+use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
 use crate::shell::pattern::matches;
 use podlab_engine::SimTime;
 
-/// Files looked at between two looks at the clock.
-const SLICE: usize = 50;
-/// What a file costs, in microseconds.
-const FILE_COST: u64 = 5;
+/// CPU time is charged after each slice.
+const FILES_PER_SLICE: usize = 50;
+const FILE_COST_MICROS: u64 = 5;
 
-/// A file that was met.
 #[derive(Clone, Debug)]
 struct Entry {
-    /// As it is shown: below the path that was given.
-    shown: String,
+    /// The path as printed, beginning with the starting point as given.
+    display_path: String,
     path: String,
     depth: usize,
     kind: char,
     meta: Meta,
     size: u64,
     is_empty: bool,
-    /// Its folder was walked through already.
-    is_left: bool,
+    /// With `-depth`: the directory's children have already been queued.
+    is_expanded: bool,
 }
 
-/// A `find` at work.
 #[derive(Clone, Debug)]
 pub(in crate::command) struct Find {
-    wanted: Arc<Wanted>,
+    options: Arc<Options>,
     flavour: Flavour,
-    /// Files still to be looked at, the next one first.
-    ahead: VecDeque<Entry>,
+    /// Files still to visit, the next one first.
+    pending: VecDeque<Entry>,
     roots: VecDeque<String>,
-    /// What actions on the file under way have answered so far.
-    answers: Vec<bool>,
+    /// Results of the actions already run for the current file, replayed after a wait.
+    action_results: Vec<bool>,
     child: Option<HostPid>,
     /// Files for `-exec … +`.
-    gathered: Vec<Vec<String>>,
-    is_over: bool,
+    batches: Vec<Vec<String>>,
+    is_done: bool,
     status: i32,
 }
 
-/// What the tests and actions of one file led to.
-struct Look<'l, 'm> {
+/// The evaluation of the expression for one file.
+struct Evaluation<'l, 'm> {
     find: &'l mut Find,
     entry: &'l Entry,
     host: HostPid,
     kernel: &'l mut Kernel<'m>,
     out: &'l mut [Vec<u8>; 2],
-    /// How many actions have been asked.
-    asked: usize,
+    actions_seen: usize,
     prunes: bool,
 }
 
 impl Find {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, Refusal> {
-        let wanted = read(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let options = parse_options(&context.argv[1..], context.flavour).map_err(|text| (1, text))?;
         Ok(Self {
             flavour: context.flavour,
-            ahead: VecDeque::new(),
-            roots: wanted.roots.clone().into(),
-            answers: Vec::new(),
+            pending: VecDeque::new(),
+            roots: options.roots.clone().into(),
+            action_results: Vec::new(),
             child: None,
-            gathered: vec![Vec::new(); wanted.gathered],
-            is_over: false,
+            batches: vec![Vec::new(); options.batch_count],
+            is_done: false,
             status: 0,
-            wanted: Arc::new(wanted),
+            options: Arc::new(options),
         })
     }
 
     pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
         loop {
-            for _ in 0..SLICE {
-                if self.is_over {
-                    self.run_gathered(host, kernel, out)?;
+            for _ in 0..FILES_PER_SLICE {
+                if self.is_done {
+                    self.run_batches(host, kernel, out)?;
                     return Ok(self.status);
                 }
-                let Some(entry) = self.ahead.pop_front() else {
-                    self.begin_root(host, kernel, out);
+                let Some(entry) = self.pending.pop_front() else {
+                    self.start_next_root(host, kernel, out);
                     continue;
                 };
-                if let Err(step) = self.look(&entry, host, kernel, out) {
-                    self.ahead.push_front(entry);
+                if let Err(step) = self.visit(&entry, host, kernel, out) {
+                    self.pending.push_front(entry);
                     return Err(step);
                 }
             }
-            if let Some(until) = kernel.use_processor(host, SLICE as u64 * FILE_COST) {
-                return Err(Step::Wait(Waiting::Time, Some(until)));
+            if let Some(until) = kernel.charge_cpu(host, FILES_PER_SLICE as u64 * FILE_COST_MICROS) {
+                return Err(Step::Wait(WaitReason::Time, Some(until)));
             }
         }
     }
 
-    fn begin_root(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn start_next_root(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
         let Some(root) = self.roots.pop_front() else {
-            self.is_over = true;
+            self.is_done = true;
             return;
         };
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
         let (container, user, file) = (process.container, process.user, path::absolute(&process.cwd, &root));
         let view = container.and_then(|container| kernel.view(container, user));
-        match view.ok_or(Errno::NotFound).and_then(|view| entry(&view, file, root.clone(), 0)) {
-            Ok(entry) => self.ahead.push_front(entry),
+        match view.ok_or(Errno::NotFound).and_then(|view| read_entry(&view, file, root.clone(), 0)) {
+            Ok(entry) => self.pending.push_front(entry),
             Err(error) => {
                 let root = if self.flavour == Flavour::Gnu { format!("'{root}'") } else { root };
-                complain(out, &format!("find: {root}: {error}\n"));
+                print_error(out, &format!("find: {root}: {error}\n"));
                 self.status = 1;
             }
         }
     }
 
-    fn look(
+    fn visit(
         &mut self,
         entry: &Entry,
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> Result<(), Step> {
-        let wanted = Arc::clone(&self.wanted);
-        let is_folder = entry.kind == 'd' && entry.depth < wanted.most_depth;
-        if wanted.is_depth_first && is_folder && !entry.is_left {
-            self.ahead.push_front(Entry { is_left: true, ..entry.clone() });
-            self.enter(entry, host, kernel, out);
+        let options = Arc::clone(&self.options);
+        let is_directory = entry.kind == 'd' && entry.depth < options.max_depth;
+        if options.is_depth_first && is_directory && !entry.is_expanded {
+            self.pending.push_front(Entry { is_expanded: true, ..entry.clone() });
+            self.queue_children(entry, host, kernel, out);
             return Ok(());
         }
         let mut prunes = false;
-        if entry.depth >= wanted.least_depth {
-            let mut look = Look { find: self, entry, host, kernel, out, asked: 0, prunes: false };
-            look.holds(&wanted.criterion)?;
-            prunes = look.prunes;
+        if entry.depth >= options.min_depth {
+            let mut evaluation = Evaluation { find: self, entry, host, kernel, out, actions_seen: 0, prunes: false };
+            evaluation.evaluate(&options.expression)?;
+            prunes = evaluation.prunes;
         }
-        self.answers.clear();
-        if is_folder && !entry.is_left && !prunes && !self.is_over {
-            self.enter(entry, host, kernel, out);
+        self.action_results.clear();
+        if is_directory && !entry.is_expanded && !prunes && !self.is_done {
+            self.queue_children(entry, host, kernel, out);
         }
         Ok(())
     }
 
-    fn enter(&mut self, folder: &Entry, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+    fn queue_children(&mut self, directory: &Entry, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
         let Some(process) = kernel.sandbox.processes.get(&host) else { return };
         let (Some(container), user) = (process.container, process.user) else { return };
         let Some(view) = kernel.view(container, user) else { return };
-        match view.list(&folder.path) {
+        match view.list(&directory.path) {
             Ok(names) => {
                 for name in names.iter().rev() {
-                    let shown = format!("{}/{name}", folder.shown.trim_end_matches('/'));
-                    let file = format!("{}/{name}", folder.path.trim_end_matches('/'));
-                    if let Ok(entry) = entry(&view, file, shown, folder.depth + 1) {
-                        self.ahead.push_front(entry);
+                    let shown = format!("{}/{name}", directory.display_path.trim_end_matches('/'));
+                    let file = format!("{}/{name}", directory.path.trim_end_matches('/'));
+                    if let Ok(entry) = read_entry(&view, file, shown, directory.depth + 1) {
+                        self.pending.push_front(entry);
                     }
                 }
             }
             Err(error) => {
-                let shown = &folder.shown;
+                let shown = &directory.display_path;
                 let shown = if self.flavour == Flavour::Gnu { format!("'{shown}'") } else { shown.clone() };
-                complain(out, &format!("find: {shown}: {error}\n"));
+                print_error(out, &format!("find: {shown}: {error}\n"));
                 self.status = 1;
             }
         }
     }
 
     /// `-exec … +`: all at once, when the walk is over.
-    fn run_gathered(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<(), Step> {
-        let wanted = Arc::clone(&self.wanted);
+    fn run_batches(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<(), Step> {
+        let options = Arc::clone(&self.options);
         let mut commands = Vec::new();
-        gathering(&wanted.criterion, &mut commands);
+        collect_batch_commands(&options.expression, &mut commands);
         for (number, argv) in commands {
-            if self.gathered[number].is_empty() {
+            if self.batches[number].is_empty() {
                 continue;
             }
-            let files = self.gathered[number].clone();
+            let files = self.batches[number].clone();
             let argv: Vec<String> =
-                argv.iter().flat_map(|word| if word == "{}" { files.clone() } else { vec![word.clone()] }).collect();
-            let ending = self.run(&argv, host, kernel, out)?;
-            self.gathered[number].clear();
-            if ending != Ending::Code(0) {
+                argv.iter().flat_map(|arg| if arg == "{}" { files.clone() } else { vec![arg.clone()] }).collect();
+            let exit_status = self.run(&argv, host, kernel, out)?;
+            self.batches[number].clear();
+            if exit_status != ExitStatus::Code(0) {
                 self.status = 1;
             }
         }
@@ -200,156 +196,157 @@ impl Find {
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
-    ) -> Result<Ending, Step> {
+    ) -> Result<ExitStatus, Step> {
         if let Some(child) = self.child {
-            let ending = kernel.ended_child(child).ok_or(Step::Wait(Waiting::Child, None))?;
+            let exit_status = kernel.try_wait(child).ok_or(Step::Wait(WaitReason::Child, None))?;
             self.child = None;
-            return Ok(ending);
+            return Ok(exit_status);
         }
         if out.iter().any(|bytes| !bytes.is_empty()) {
-            // What was found before it is shown before it.
-            return Err(Step::Again);
+            // Pending output must be written before the command's own.
+            return Err(Step::Exec);
         }
         let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)) else {
-            return Ok(Ending::Code(1));
+            return Ok(ExitStatus::Code(1));
         };
         match kernel.start_child(host, argv, env, &[]) {
             Ok(child) => {
                 self.child = Some(child);
-                Err(Step::Wait(Waiting::Child, None))
+                Err(Step::Wait(WaitReason::Child, None))
             }
             Err(error) => {
                 let name = if self.flavour == Flavour::Gnu { format!("'{}'", argv[0]) } else { argv[0].clone() };
-                complain(out, &format!("find: {name}: {error}\n"));
-                Ok(Ending::Code(1))
+                print_error(out, &format!("find: {name}: {error}\n"));
+                Ok(ExitStatus::Code(1))
             }
         }
     }
 }
 
-/// The commands that take many files.
-fn gathering<'c>(criterion: &'c Criterion, found: &mut Vec<(usize, &'c [String])>) {
-    match criterion {
-        Criterion::And(all) | Criterion::Or(all) => all.iter().for_each(|one| gathering(one, found)),
-        Criterion::Not(inner) => gathering(inner, found),
-        Criterion::Gather(number, argv) => found.push((*number, argv)),
+fn collect_batch_commands<'c>(expression: &'c Expression, found: &mut Vec<(usize, &'c [String])>) {
+    match expression {
+        Expression::And(all) | Expression::Or(all) => all.iter().for_each(|one| collect_batch_commands(one, found)),
+        Expression::Not(inner) => collect_batch_commands(inner, found),
+        Expression::ExecBatch(number, argv) => found.push((*number, argv)),
         _ => {}
     }
 }
 
-fn entry(view: &View<'_>, path: String, shown: String, depth: usize) -> Result<Entry, Errno> {
+fn read_entry(view: &View<'_>, path: String, shown: String, depth: usize) -> Result<Entry, Errno> {
     let place = view.resolve_link(&path)?;
-    let found = view.at(&place).map_or_else(|| view.find(&path), Ok)?;
+    let found = view.node_at(&place).map_or_else(|| view.find(&path), Ok)?;
     let (kind, meta, size, is_empty) = match found {
-        Found::File(file) => ('f', file.meta, file.len(), file.is_empty()),
-        Found::Directory(folder) => ('d', folder.meta, 4_096, view.list(&path).is_ok_and(|names| names.is_empty())),
-        Found::Link(target) => ('l', Meta::root(0o777), target.len() as u64, false),
+        NodeRef::File(file) => ('f', file.meta, file.len(), file.is_empty()),
+        NodeRef::Directory(directory) => {
+            ('d', directory.meta, 4_096, view.list(&path).is_ok_and(|names| names.is_empty()))
+        }
+        NodeRef::Link(target) => ('l', Meta::root(0o777), target.len() as u64, false),
     };
-    Ok(Entry { shown, path, depth, kind, meta, size, is_empty, is_left: false })
+    Ok(Entry { display_path: shown, path, depth, kind, meta, size, is_empty, is_expanded: false })
 }
 
-impl Look<'_, '_> {
-    /// Whether a criterion holds. Actions that have been done for this file are not done again.
-    fn holds(&mut self, criterion: &Criterion) -> Result<bool, Step> {
+impl Evaluation<'_, '_> {
+    /// Actions that have already run for this file are not repeated.
+    fn evaluate(&mut self, expression: &Expression) -> Result<bool, Step> {
         let entry = self.entry;
-        Ok(match criterion {
-            Criterion::And(all) => {
+        Ok(match expression {
+            Expression::And(all) => {
                 for one in all {
-                    if !self.holds(one)? {
+                    if !self.evaluate(one)? {
                         return Ok(false);
                     }
                 }
                 true
             }
-            Criterion::Or(all) => {
+            Expression::Or(all) => {
                 for one in all {
-                    if self.holds(one)? {
+                    if self.evaluate(one)? {
                         return Ok(true);
                     }
                 }
                 false
             }
-            Criterion::Not(inner) => !self.holds(inner)?,
-            Criterion::True => true,
-            Criterion::Name(pattern) => matches(pattern, path::base_name(&entry.shown)),
-            Criterion::Path(pattern) => matches(pattern, &entry.shown),
-            Criterion::AnyCase(inner) => match &**inner {
-                Criterion::Path(pattern) => matches(pattern, &entry.shown.to_lowercase()),
-                Criterion::Name(pattern) => matches(pattern, &path::base_name(&entry.shown).to_lowercase()),
+            Expression::Not(inner) => !self.evaluate(inner)?,
+            Expression::True => true,
+            Expression::Name(pattern) => matches(pattern, path::base_name(&entry.display_path)),
+            Expression::Path(pattern) => matches(pattern, &entry.display_path),
+            Expression::IgnoreCase(inner) => match &**inner {
+                Expression::Path(pattern) => matches(pattern, &entry.display_path.to_lowercase()),
+                Expression::Name(pattern) => matches(pattern, &path::base_name(&entry.display_path).to_lowercase()),
                 _ => false,
             },
-            Criterion::Regex(pattern) => pattern.is_match(&entry.shown),
-            Criterion::Kind(kind) => entry.kind == *kind,
-            Criterion::Empty => entry.is_empty,
-            // busybox counts bytes, GNU's begun units.
-            Criterion::Size(than, wanted, unit) if self.find.flavour == Flavour::Busybox => {
-                than.holds(entry.size, wanted.saturating_mul(*unit))
+            Expression::Regex(pattern) => pattern.is_match(&entry.display_path),
+            Expression::Kind(kind) => entry.kind == *kind,
+            Expression::Empty => entry.is_empty,
+            // busybox compares bytes; GNU rounds up to whole units.
+            Expression::Size(comparison, wanted, unit) if self.find.flavour == Flavour::Busybox => {
+                comparison.holds(entry.size, wanted.saturating_mul(*unit))
             }
-            Criterion::Size(than, wanted, unit) => than.holds(entry.size.div_ceil(*unit), *wanted),
-            Criterion::Permissions(Than::Same, bits) => entry.meta.mode & 0o7777 == *bits,
-            Criterion::Permissions(Than::More, bits) => entry.meta.mode & bits == *bits,
-            Criterion::Permissions(Than::Less, bits) => entry.meta.mode & bits != 0,
-            Criterion::Owner(owner) => entry.meta.owner == *owner,
-            Criterion::Group(group) => entry.meta.group == *group,
-            Criterion::Age(than, wanted, unit) => {
+            Expression::Size(comparison, wanted, unit) => comparison.holds(entry.size.div_ceil(*unit), *wanted),
+            Expression::Permissions(Comparison::Equal, bits) => entry.meta.mode & 0o7777 == *bits,
+            Expression::Permissions(Comparison::Greater, bits) => entry.meta.mode & bits == *bits,
+            Expression::Permissions(Comparison::Less, bits) => entry.meta.mode & bits != 0,
+            Expression::Owner(owner) => entry.meta.owner == *owner,
+            Expression::Group(group) => entry.meta.group == *group,
+            Expression::Age(comparison, wanted, unit) => {
                 let age = self.kernel.now.since(entry.meta.modified).as_micros() / unit.as_micros();
-                than.holds(age, *wanted)
+                comparison.holds(age, *wanted)
             }
-            Criterion::Newer(file) => self.written_at(file) < entry.meta.modified,
-            Criterion::Prune => {
+            Expression::Newer(file) => self.mtime(file) < entry.meta.modified,
+            Expression::Prune => {
                 self.prunes = true;
                 true
             }
-            action => return self.act(action),
+            action => return self.run_action(action),
         })
     }
 
-    fn written_at(&mut self, file: &str) -> SimTime {
+    fn mtime(&mut self, file: &str) -> SimTime {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return SimTime::ZERO };
         let (container, user, file) = (process.container, process.user, path::absolute(&process.cwd, file));
         let view = container.and_then(|container| self.kernel.view(container, user));
-        view.and_then(|view| entry(&view, file.clone(), file, 0).ok())
+        view.and_then(|view| read_entry(&view, file.clone(), file, 0).ok())
             .map_or(SimTime::ZERO, |entry| entry.meta.modified)
     }
 
-    fn act(&mut self, action: &Criterion) -> Result<bool, Step> {
-        self.asked += 1;
-        if let Some(answer) = self.find.answers.get(self.asked - 1) {
-            return Ok(*answer);
+    fn run_action(&mut self, action: &Expression) -> Result<bool, Step> {
+        self.actions_seen += 1;
+        if let Some(result) = self.find.action_results.get(self.actions_seen - 1) {
+            return Ok(*result);
         }
-        let shown = &self.entry.shown;
-        let answer = match action {
-            Criterion::Print(end) => {
-                say(self.out, &format!("{shown}{end}"));
+        let shown = &self.entry.display_path;
+        let result = match action {
+            Expression::Print(end) => {
+                print(self.out, &format!("{shown}{end}"));
                 true
             }
-            Criterion::Quit => {
-                self.find.is_over = true;
+            Expression::Quit => {
+                self.find.is_done = true;
                 true
             }
-            Criterion::Delete => self.delete(),
-            Criterion::Gather(number, _) => {
-                self.find.gathered[*number].push(shown.clone());
+            Expression::Delete => self.delete(),
+            Expression::ExecBatch(number, _) => {
+                self.find.batches[*number].push(shown.clone());
                 true
             }
-            Criterion::Run(argv) => {
-                let argv: Vec<String> = argv.iter().map(|word| word.replace("{}", shown)).collect();
-                self.find.run(&argv, self.host, self.kernel, self.out)? == Ending::Code(0)
+            Expression::Exec(argv) => {
+                let argv: Vec<String> = argv.iter().map(|arg| arg.replace("{}", shown)).collect();
+                self.find.run(&argv, self.host, self.kernel, self.out)? == ExitStatus::Code(0)
             }
             _ => true,
         };
-        self.find.answers.push(answer);
-        Ok(answer)
+        self.find.action_results.push(result);
+        Ok(result)
     }
 
     fn delete(&mut self) -> bool {
         let Some(process) = self.kernel.sandbox.processes.get(&self.host) else { return false };
         let (Some(container), user) = (process.container, process.user) else { return false };
         let Some(mut view) = self.kernel.view(container, user) else { return false };
-        let is_full = self.entry.kind == 'd' && view.list(&self.entry.path).is_ok_and(|names| !names.is_empty());
-        let result = if is_full { Err(Errno::NotEmpty) } else { view.remove(&self.entry.path).map(drop) };
+        let has_children = self.entry.kind == 'd' && view.list(&self.entry.path).is_ok_and(|names| !names.is_empty());
+        let result = if has_children { Err(Errno::NotEmpty) } else { view.remove(&self.entry.path).map(drop) };
         if let Err(error) = result {
-            complain(self.out, &format!("find: cannot delete '{}': {error}\n", self.entry.shown));
+            print_error(self.out, &format!("find: cannot delete '{}': {error}\n", self.entry.display_path));
             self.find.status = 1;
             return false;
         }

@@ -1,10 +1,10 @@
-//! What tools say that take their time or look at the whole Pod, in an image with busybox and in one of Debian.
+//! Output tests of long-running and Pod inspection tools, in busybox and Debian images.
 
 use crate::command::tests::{config, exec, pod};
 use crate::cri::*;
 use crate::runtime::tests::Bench;
 
-/// Commands in a container of the image, with what they said.
+/// Runs commands in a container of the image, and returns them with their output.
 fn transcript(image: &str, commands: &[&str]) -> String {
     let mut bench = Bench::new();
     let sandbox = bench.sandbox(pod());
@@ -16,11 +16,11 @@ fn transcript(image: &str, commands: &[&str]) -> String {
     };
     let id = bench.start_in(sandbox, limits);
     bench.seconds(10);
-    let said = |command: &&str| format!("$ {command}\n{}\n", exec(&mut bench, id, &["sh", "-c", command]));
-    commands.iter().map(said).collect()
+    let run = |command: &&str| format!("$ {command}\n{}\n", exec(&mut bench, id, &["sh", "-c", command]));
+    commands.iter().map(run).collect()
 }
 
-const OF_THE_POD: [&str; 9] = [
+const POD_INSPECTION_COMMANDS: [&str; 9] = [
     "free -m",
     "df -h /",
     "mount | grep -c relatime",
@@ -34,7 +34,7 @@ const OF_THE_POD: [&str; 9] = [
 
 #[test]
 fn tools_of_busybox_show_the_pod() {
-    insta::assert_snapshot!(transcript("alpine", &OF_THE_POD), @"
+    insta::assert_snapshot!(transcript("alpine", &POD_INSPECTION_COMMANDS), @"
     $ free -m
                   total        used        free      shared  buff/cache   available
     Mem:           4096           3        4092           0           0        4092
@@ -170,7 +170,7 @@ fn du_adds_up_folder_by_folder() {
 }
 
 #[test]
-fn each_family_has_its_own_words_for_sizes_and_lists() {
+fn du_and_ls_differ_between_busybox_and_gnu() {
     let commands = ["mkdir -p /d/a; head -c 9000 /dev/zero > /d/a/f", "du -sh /d/*", "du -s /nope", "ls -la /d"];
     insta::assert_snapshot!(transcript("busybox", &commands), @"
     $ mkdir -p /d/a; head -c 9000 /dev/zero > /d/a/f

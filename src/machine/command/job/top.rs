@@ -1,38 +1,37 @@
-//! `top`: who uses the processors and the memory.
+//! `top`: CPU and memory usage by process.
 //!
 //! It sees the processes of its own namespace, and the memory of the whole machine, as in a real container. **Not modelled.** Keys
 //! (Ctrl-C ends it); the load is that of these processes alone.
 
 use std::fmt::Write as _;
 
-use super::{Progress, say};
-use crate::command::basics::BIRTH;
+use super::{Progress, print};
+use crate::command::basics::START_UNIX_SECONDS;
 use crate::command::filter::arguments::Arguments;
 use crate::command::ps::{ProcessRow, process_rows};
-use crate::command::{Context, Refusal};
+use crate::command::{CommandError, Context};
 use crate::image::executable::Flavour;
-use crate::image::spec::parse_span;
+use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, Waiting};
+use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
 use podlab_engine::SimDuration;
 
-/// Seconds between two pictures. Source: procps 4 (`DEF_DELAY`), busybox `top.c`.
+/// The default refresh intervals. Source: procps 4 (`DEF_DELAY`), busybox `top.c`.
 const GNU_DELAY: SimDuration = SimDuration::from_secs(3);
 const BUSYBOX_DELAY: SimDuration = SimDuration::from_secs(5);
 
-/// A `top` at work.
 #[derive(Clone, Debug)]
 pub(in crate::command) struct Top {
     flavour: Flavour,
     is_batch: bool,
-    left: Option<usize>,
+    iterations_left: Option<usize>,
     delay: SimDuration,
 }
 
 impl Top {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, Refusal> {
-        let arguments = Arguments::read(&context.argv[1..], "ndpuo");
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let arguments = Arguments::parse(&context.argv[1..], "ndpuo");
         let process = context.kernel.sandbox.processes.get(&context.host);
         let output = process.and_then(|process| process.descriptors.get(&1)).copied();
         let is_terminal = output.is_some_and(|output| context.kernel.terminal_of(output).is_some());
@@ -40,49 +39,49 @@ impl Top {
         if !is_batch && !is_terminal && context.flavour == Flavour::Gnu {
             return Err((1, "failed tty get".to_owned()));
         }
-        let usual = if context.flavour == Flavour::Gnu { GNU_DELAY } else { BUSYBOX_DELAY };
+        let default_delay = if context.flavour == Flavour::Gnu { GNU_DELAY } else { BUSYBOX_DELAY };
         Ok(Self {
             flavour: context.flavour,
             is_batch: is_batch || !is_terminal,
-            left: arguments.number('n'),
-            delay: arguments.value('d').and_then(|text| parse_span(&text)).unwrap_or(usual),
+            iterations_left: arguments.number('n'),
+            delay: arguments.value('d').and_then(|text| parse_duration(&text)).unwrap_or(default_delay),
         })
     }
 
     pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Progress {
-        if self.left == Some(0) {
+        if self.iterations_left == Some(0) {
             return Ok(0);
         }
         let mut rows = process_rows(host, kernel);
         rows.sort_by_key(|row| (std::cmp::Reverse(row.cpu_milli), row.pid));
         if !self.is_batch {
-            say(out, "\x1b[H\x1b[J");
+            print(out, "\x1b[H\x1b[J");
         }
-        say(
+        print(
             out,
             &match self.flavour {
-                Flavour::Gnu => self.gnu(&rows, kernel),
-                Flavour::Busybox => busybox(&rows, kernel),
+                Flavour::Gnu => self.render_procps(&rows, kernel),
+                Flavour::Busybox => render_busybox(&rows, kernel),
             },
         );
-        self.left = self.left.map(|left| left - 1);
-        if self.left == Some(0) {
+        self.iterations_left = self.iterations_left.map(|iterations_left| iterations_left - 1);
+        if self.iterations_left == Some(0) {
             return Ok(0);
         }
-        Err(Step::Wait(Waiting::Time, Some(kernel.now + self.delay)))
+        Err(Step::Wait(WaitReason::Time, Some(kernel.now + self.delay)))
     }
 
-    fn gnu(&self, rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
+    fn render_procps(&self, rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
         let shared = &*kernel.shared;
         let seconds = kernel.now.as_secs();
-        let clock = jiff::Timestamp::from_second(BIRTH + i64::try_from(seconds).unwrap_or(0));
+        let clock = jiff::Timestamp::from_second(START_UNIX_SECONDS + i64::try_from(seconds).unwrap_or(0));
         let clock = clock.map(|time| time.to_zoned(jiff::tz::TimeZone::UTC).strftime("%H:%M:%S").to_string());
         let busy: u64 = rows.iter().map(|row| row.cpu_milli).sum();
         let running = rows.iter().filter(|row| row.state == 'R').count();
         let zombies = rows.iter().filter(|row| row.state == 'Z').count();
-        let load = tenths(busy / 10, 2);
+        let load = fixed_point(busy / 10, 2);
         let share = (busy / shared.processors.max(1)).min(1_000);
-        let mib = |bytes: u64| tenths(bytes * 10 / (1 << 20), 1);
+        let mib = |bytes: u64| fixed_point(bytes * 10 / (1 << 20), 1);
         let (total, used) = (shared.memory_capacity, shared.memory_used);
         let free = total.saturating_sub(used);
         let mut text = format!(
@@ -99,8 +98,8 @@ impl Top {
             ),
             format!(
                 "%Cpu(s): {:>4} us,  0.0 sy,  0.0 ni, {:>4} id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st ",
-                tenths(share, 1),
-                tenths(1_000 - share, 1)
+                fixed_point(share, 1),
+                fixed_point(1_000 - share, 1)
             ),
             format!(
                 "MiB Mem : {:>8} total, {:>8} free, {:>8} used,      0.0 buff/cache     ",
@@ -116,9 +115,9 @@ impl Top {
         for row in rows {
             let name: String = row.name.chars().take(15).collect();
             let kib = row.memory / 1_024;
-            let hundredths = row.spent / 10_000;
+            let hundredths = row.cpu_micros / 10_000;
             let time = format!("{}:{:02}.{:02}", hundredths / 6_000, hundredths / 100 % 60, hundredths % 100);
-            let (cpu, memory) = (tenths(row.cpu_milli, 1), tenths(row.memory * 1_000 / total.max(1), 1));
+            let (cpu, memory) = (fixed_point(row.cpu_milli, 1), fixed_point(row.memory * 1_000 / total.max(1), 1));
             writeln!(
                 text,
                 "{:>7} {:<8}  20   0 {kib:>7} {kib:>6}      0 {} {cpu:>5} {memory:>5} {time:>9} {name}",
@@ -126,16 +125,16 @@ impl Top {
             )
             .unwrap_or_default();
         }
-        text + if self.left == Some(1) || !self.is_batch { "" } else { "\n" }
+        text + if self.iterations_left == Some(1) || !self.is_batch { "" } else { "\n" }
     }
 }
 
-fn busybox(rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
+fn render_busybox(rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
     let shared = &*kernel.shared;
     let (total, used) = (shared.memory_capacity, shared.memory_used);
     let busy: u64 = rows.iter().map(|row| row.cpu_milli).sum();
     let percent = |milli: u64| (milli / 10 / shared.processors.max(1)).min(100);
-    let load = tenths(busy / 10, 2);
+    let load = fixed_point(busy / 10, 2);
     let running = rows.iter().filter(|row| row.state == 'R').count();
     let last = rows.iter().map(|row| row.pid).max().unwrap_or(0);
     let mut text = format!(
@@ -165,8 +164,8 @@ fn busybox(rows: &[ProcessRow], kernel: &Kernel<'_>) -> String {
     text
 }
 
-/// A whole number of tenths or hundredths with its point.
-fn tenths(number: u64, places: u32) -> String {
+/// Formats `number / 10^places`.
+fn fixed_point(number: u64, places: u32) -> String {
     let unit = 10_u64.pow(places);
     let width = places as usize;
     format!("{}.{:0width$}", number / unit, number % unit)

@@ -1,16 +1,16 @@
-//! What `wget` and `curl` make of an answer.
+//! How `wget` and `curl` print and save an HTTP response.
 
 use std::sync::Arc;
 
-use super::{Net, Tool, err};
+use super::{NetTool, Tool, print_error};
 use crate::cri::HttpResponse;
 use crate::fs::path;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use podlab_engine::SimTime;
 
-impl Net {
-    pub(super) fn wget_done(
+impl NetTool {
+    pub(super) fn finish_wget(
         &self,
         response: &HttpResponse,
         host: HostPid,
@@ -19,49 +19,53 @@ impl Net {
     ) -> i32 {
         let Tool::Wget { is_quiet, output } = &self.tool else { return 1 };
         if response.status >= 300 {
-            let words = reason(response.status);
-            err(out, &format!("wget: server returned error: HTTP/1.1 {} {words}\n", response.status));
+            let phrase = reason_phrase(response.status);
+            print_error(out, &format!("wget: server returned error: HTTP/1.1 {} {phrase}\n", response.status));
             return 1;
         }
         if output.as_deref() == Some("-") {
             if !is_quiet {
-                err(out, "writing to stdout\n");
+                print_error(out, "writing to stdout\n");
             }
             out[0].extend_from_slice(&response.body);
             if !is_quiet {
-                err(out, "written to stdout\n");
+                print_error(out, "written to stdout\n");
             }
             return 0;
         }
         let last = path::base_name(self.request.path.split('?').next().unwrap_or("/"));
-        let own = if last.is_empty() || last == "/" { "index.html" } else { last };
-        let file = output.clone().unwrap_or_else(|| own.to_owned());
+        let default_name = if last.is_empty() || last == "/" { "index.html" } else { last };
+        let file = output.clone().unwrap_or_else(|| default_name.to_owned());
         if !is_quiet {
-            err(out, &format!("saving to '{file}'\n'{file}' saved\n"));
+            print_error(out, &format!("saving to '{file}'\n'{file}' saved\n"));
         }
         save(&file, &response.body, host, kernel).unwrap_or_else(|text| {
-            err(out, &format!("wget: {text}\n"));
+            print_error(out, &format!("wget: {text}\n"));
             1
         })
     }
 
-    pub(super) fn curl_done(
+    pub(super) fn finish_curl(
         &self,
         response: &HttpResponse,
         host: HostPid,
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
-        let Tool::Curl { shows_errors, fails, with_headers, output, .. } = &self.tool else { return 1 };
+        let Tool::Curl { shows_errors, fails_on_http_error: fails, with_headers, output, .. } = &self.tool else {
+            return 1;
+        };
         if *fails && response.status >= 400 {
             if *shows_errors {
-                err(out, &format!("curl: (22) The requested URL returned error: {}\n", response.status));
+                print_error(out, &format!("curl: (22) The requested URL returned error: {}\n", response.status));
             }
             return 22;
         }
         let mut body = Vec::new();
         if *with_headers {
-            body.extend_from_slice(format!("HTTP/1.1 {} {}\r\n", response.status, reason(response.status)).as_bytes());
+            body.extend_from_slice(
+                format!("HTTP/1.1 {} {}\r\n", response.status, reason_phrase(response.status)).as_bytes(),
+            );
             for (name, value) in &response.headers {
                 body.extend_from_slice(format!("{name}: {value}\r\n").as_bytes());
             }
@@ -75,7 +79,7 @@ impl Net {
             None | Some("-") => out[0].extend(body),
             Some(file) => {
                 code = save(file, &body, host, kernel).unwrap_or_else(|text| {
-                    err(out, &format!("curl: (23) Failure writing output to destination: {text}\n"));
+                    print_error(out, &format!("curl: (23) Failure writing output to destination: {text}\n"));
                     23
                 });
             }
@@ -83,16 +87,16 @@ impl Net {
         code
     }
 
-    /// What `-w` wants to see, whatever has become of the request: without an answer its code is `000`.
+    /// `curl -w` prints even if the request failed; without a response the status is `000`.
     pub(super) fn write_out(&self, now: SimTime, out: &mut [Vec<u8>; 2]) {
         let Tool::Curl { format: Some(format), .. } = &self.tool else { return };
         let since = |now: SimTime| {
-            let micros = now.since(self.began_at).as_micros();
+            let micros = now.since(self.started_at).as_micros();
             format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)
         };
         let status = format!("{:03}", self.status);
         let text = format.replace("%{http_code}", &status).replace("%{response_code}", &status);
-        let text = text.replace("%{time_namelookup}", &since(self.named_at));
+        let text = text.replace("%{time_namelookup}", &since(self.resolved_at));
         let text = text.replace("%{time_total}", &since(now));
         out[0].extend_from_slice(crate::shell::escape::unescape(&text, false).0.as_bytes());
     }
@@ -110,8 +114,7 @@ fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Res
     written.map(|_| 0).map_err(|error| format!("can't open '{file}': {error}"))
 }
 
-/// The words that servers put behind a status.
-fn reason(status: u16) -> &'static str {
+fn reason_phrase(status: u16) -> &'static str {
     match status {
         200 => "OK",
         201 => "Created",

@@ -1,7 +1,6 @@
 //! The command line of a network tool.
 
-/// Options that take a value.
-fn with_value(tool: &str) -> &'static [&'static str] {
+fn options_with_value(tool: &str) -> &'static [&'static str] {
     match tool {
         "wget" => &["-O", "-T", "--post-data", "--header"],
         "curl" => {
@@ -13,8 +12,7 @@ fn with_value(tool: &str) -> &'static [&'static str] {
     }
 }
 
-/// The letter that says the same as a long option.
-fn letter_of(tool: &str, long: &str) -> Option<char> {
+fn short_option(tool: &str, long: &str) -> Option<char> {
     Some(match (tool, long) {
         ("curl", "--silent") => 's',
         ("curl", "--show-error") => 'S',
@@ -37,81 +35,75 @@ fn letter_of(tool: &str, long: &str) -> Option<char> {
     })
 }
 
-/// The command line of a network tool.
 pub(super) struct Options {
     letters: String,
     values: Vec<(String, String)>,
-    /// The other words.
     pub(super) operands: Vec<String>,
 }
 
 impl Options {
-    /// Reads the words after the name.
+    /// Parses the arguments after the command name.
     #[must_use]
-    pub(super) fn read(tool: &str, words: &[String]) -> Self {
-        let with_value = with_value(tool);
-        let mut made = Self { letters: String::new(), values: Vec::new(), operands: Vec::new() };
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            if !word.starts_with('-') || word == "-" {
-                made.operands.push(word.clone());
+    pub(super) fn parse(tool: &str, args: &[String]) -> Self {
+        let with_value = options_with_value(tool);
+        let mut options = Self { letters: String::new(), values: Vec::new(), operands: Vec::new() };
+        let mut args = args.iter();
+        while let Some(arg) = args.next() {
+            if !arg.starts_with('-') || arg == "-" {
+                options.operands.push(arg.clone());
                 continue;
             }
-            if word.starts_with("--") {
+            if arg.starts_with("--") {
                 let (name, value) =
-                    word.split_once('=').map_or((word.as_str(), None), |(name, value)| (name, Some(value.to_owned())));
-                let letter = letter_of(tool, name);
+                    arg.split_once('=').map_or((arg.as_str(), None), |(name, value)| (name, Some(value.to_owned())));
+                let letter = short_option(tool, name);
                 let name = letter.map_or_else(|| name.to_owned(), |letter| format!("-{letter}"));
-                let takes = with_value.contains(&name.as_str());
-                if let Some(letter) = letter.filter(|_| !takes) {
-                    made.letters.push(letter);
+                let takes_value = with_value.contains(&name.as_str());
+                if let Some(letter) = letter.filter(|_| !takes_value) {
+                    options.letters.push(letter);
                     continue;
                 }
-                let value = value.or_else(|| if takes { words.next().cloned() } else { None });
-                made.values.push((name, value.unwrap_or_default()));
+                let value = value.or_else(|| if takes_value { args.next().cloned() } else { None });
+                options.values.push((name, value.unwrap_or_default()));
                 continue;
             }
-            if let Some((name, value)) = word.split_once('=').filter(|_| tool == "nslookup") {
-                made.values.push((name.to_owned(), value.to_owned()));
+            if let Some((name, value)) = arg.split_once('=').filter(|_| tool == "nslookup") {
+                options.values.push((name.to_owned(), value.to_owned()));
                 continue;
             }
-            let mut letters = word[1..].chars();
+            let mut letters = arg[1..].chars();
             while let Some(letter) = letters.next() {
                 let name = format!("-{letter}");
                 if with_value.contains(&name.as_str()) {
                     let rest = letters.as_str();
                     let value =
-                        if rest.is_empty() { words.next().cloned().unwrap_or_default() } else { rest.to_owned() };
-                    made.values.push((name, value));
+                        if rest.is_empty() { args.next().cloned().unwrap_or_default() } else { rest.to_owned() };
+                    options.values.push((name, value));
                     break;
                 }
-                made.letters.push(letter);
+                options.letters.push(letter);
             }
         }
-        made
+        options
     }
 
-    /// Whether a letter is there.
     #[must_use]
     pub(super) fn has(&self, letter: char) -> bool {
         self.letters.contains(letter)
     }
 
-    /// Whether a long option is there.
     #[must_use]
     pub(super) fn has_long(&self, name: &str) -> bool {
         self.values.iter().any(|(found, _)| found == name)
     }
 
-    /// The value of an option.
     #[must_use]
     pub(super) fn value(&self, name: &str) -> Option<String> {
         self.values.iter().find(|(found, _)| found == name).map(|(_, value)| value.clone())
     }
 
-    /// All values of an option.
     #[must_use]
-    pub(super) fn all(&self, name: &str) -> Vec<String> {
+    pub(super) fn all_values(&self, name: &str) -> Vec<String> {
         self.values.iter().filter(|(found, _)| found == name).map(|(_, value)| value.clone()).collect()
     }
 }

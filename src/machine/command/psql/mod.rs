@@ -1,46 +1,47 @@
-//! `psql`: statements from the command line, from a file, from a pipe, or from a person at its prompt.
+//! `psql`: runs statements from the command line, a file, a pipe or an interactive prompt.
 //!
-//! The server remembers nothing of a client, so the statements of an open transaction are sent again before each new one, with the moments
-//! that they had, and what is said to them is passed over. **Not modelled.** Variables in statements, `\copy`, passwords that do not show while they are typed.
+//! The server keeps no session state, so the statements of an open transaction are replayed before each new one, with their
+//! original timestamps, and their results are skipped. **Not modelled.** Variables in statements, `\copy`, hiding a password
+//! while it is typed.
 
-mod answer;
-mod backslash;
+mod meta_command;
 mod options;
+mod response;
 pub(crate) mod table;
 
 use std::collections::VecDeque;
 
 use self::options::{Options, Task};
-use super::dial::Dial;
-use super::lines::{Lines, Speech, prompt, terminal};
-use super::{Context, Refusal};
-use crate::data::postgres::script::{Piece, Script};
-use crate::data::postgres::wire::{Asked, Moment, Query};
+use super::connection::Connection;
+use super::stdio::{LineReader, OutputQueue, prompt, terminal};
+use super::{CommandError, Context};
+use crate::data::postgres::protocol::{PgRequest, Query, ReplayState};
+use crate::data::postgres::script::{ScriptItem, ScriptSplitter};
 use crate::data::postgres::{PROTOCOL, release};
 use crate::fs::path;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
 
-/// A `psql` at work.
+/// A running `psql`.
 #[derive(Clone, Debug)]
 pub(in crate::command) struct Psql {
     options: Options,
-    dial: Dial,
+    connection: Connection,
     stage: Stage,
-    input: Lines,
-    speech: Speech,
-    script: Script,
-    /// Where the pieces of a file come from, for complaints.
+    input: LineReader,
+    output: OutputQueue,
+    script: ScriptSplitter,
+    /// The script's file name, for error messages.
     file: Option<String>,
-    ahead: VecDeque<Piece>,
+    pending: VecDeque<ScriptItem>,
     is_interactive: bool,
     is_greeted: bool,
     /// Statements of an open transaction, and whether it has failed.
-    transaction: Option<(Vec<(Query, Moment)>, bool)>,
+    transaction: Option<(Vec<(Query, ReplayState)>, bool)>,
     code: i32,
-    /// Files that were opened: one that names itself has no end.
-    files: usize,
+    /// Counted to stop a script that includes itself.
+    opened_files: usize,
 }
 
 /// How many files a process may have open, as `ulimit -n` says.
@@ -48,38 +49,35 @@ const FILES_MAX: usize = 1_024;
 
 #[derive(Clone, Debug)]
 enum Stage {
-    /// What comes next is to be found out.
-    Next,
-    /// A prompt stands there.
-    Prompted,
-    /// A password is asked for.
-    Secret,
-    /// These questions are under way, with the line that each of them ends on; so many answers come before theirs.
-    Asking(Vec<(Query, usize)>, usize),
+    Ready,
+    AwaitingInput,
+    AwaitingPassword,
+    /// The queries in flight, each with its last line number, and the number of replayed results to skip.
+    AwaitingResponse(Vec<(Query, usize)>, usize),
     Done,
 }
 
 impl Psql {
-    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, Refusal> {
+    pub(in crate::command) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
         let user = context.kernel.sandbox.processes.get(&context.host).map_or(0, |process| process.user);
-        let own_name = if user == 0 { "root" } else { "postgres" };
+        let os_user = if user == 0 { "root" } else { "postgres" };
         let major = context.env.get("PG_MAJOR").cloned().unwrap_or_else(|| "18".into());
-        let options = Options::read(context, own_name, release(&major))?;
+        let options = Options::parse(context, os_user, release(&major))?;
         let is_terminal = terminal(0, context.host, context.kernel).is_some();
         let host = options.host.clone().unwrap_or_else(|| "127.0.0.1".into());
         Ok(Self {
-            dial: Dial::new(&host, options.port, PROTOCOL),
-            stage: Stage::Next,
-            input: Lines::default(),
-            speech: Speech::default(),
-            script: Script::default(),
+            connection: Connection::new(&host, options.port, PROTOCOL),
+            stage: Stage::Ready,
+            input: LineReader::default(),
+            output: OutputQueue::default(),
+            script: ScriptSplitter::default(),
             file: None,
-            ahead: VecDeque::new(),
+            pending: VecDeque::new(),
             is_interactive: options.tasks.is_empty() && is_terminal,
             is_greeted: false,
             transaction: None,
             code: 0,
-            files: 0,
+            opened_files: 0,
             options,
         })
     }
@@ -91,26 +89,27 @@ impl Psql {
         out: &mut [Vec<u8>; 2],
     ) -> Result<i32, Step> {
         loop {
-            // A prompt is written at once, so everything else has to stand there before.
-            let is_quiet = self.speech.utter(out) && (!self.is_interactive || out.iter().all(Vec::is_empty));
-            if !is_quiet {
-                return Err(Step::Again);
+            // A prompt is written directly, so all other output must be flushed first.
+            let is_flushed = self.output.flush(out) && (!self.is_interactive || out.iter().all(Vec::is_empty));
+            if !is_flushed {
+                return Err(Step::Exec);
             }
-            match std::mem::replace(&mut self.stage, Stage::Next) {
-                Stage::Next => self.go_on(host, kernel)?,
-                Stage::Prompted => {
-                    let line = self.input.next(host, kernel).inspect_err(|_| self.stage = Stage::Prompted)?;
-                    self.typed(line);
+            match std::mem::replace(&mut self.stage, Stage::Ready) {
+                Stage::Ready => self.advance(host, kernel)?,
+                Stage::AwaitingInput => {
+                    let line = self.input.next_line(host, kernel).inspect_err(|_| self.stage = Stage::AwaitingInput)?;
+                    self.on_input_line(line);
                 }
-                Stage::Secret => {
-                    let line = self.input.next(host, kernel).inspect_err(|_| self.stage = Stage::Secret)?;
+                Stage::AwaitingPassword => {
+                    let line =
+                        self.input.next_line(host, kernel).inspect_err(|_| self.stage = Stage::AwaitingPassword)?;
                     self.options.password = Some(line.unwrap_or_default());
-                    self.ask(Vec::new(), host, kernel);
+                    self.send_queries(Vec::new(), host, kernel);
                 }
-                Stage::Asking(queries, skipped) => match self.dial.hear(host, kernel) {
-                    Ok(heard) => self.hear(heard, &queries, skipped, host, kernel),
+                Stage::AwaitingResponse(queries, skipped) => match self.connection.receive(host, kernel) {
+                    Ok(received) => self.on_response(received, &queries, skipped, host, kernel),
                     Err(step) => {
-                        self.stage = Stage::Asking(queries, skipped);
+                        self.stage = Stage::AwaitingResponse(queries, skipped);
                         return Err(step);
                     }
                 },
@@ -119,23 +118,23 @@ impl Psql {
         }
     }
 
-    /// Sends what is ahead, begins the next task, or asks the person.
-    fn go_on(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+    /// Sends pending statements, starts the next task, or prompts.
+    fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
         if self.is_interactive && !self.is_greeted {
-            self.ask(Vec::new(), host, kernel);
+            self.send_queries(Vec::new(), host, kernel);
             return Ok(());
         }
         let mut queries = Vec::new();
-        while let Some(piece) = self.ahead.pop_front() {
+        while let Some(piece) = self.pending.pop_front() {
             match piece {
-                Piece::Sql(sql, line) => queries.push((Query::Sql(sql), line)),
-                Piece::Command(command) => {
+                ScriptItem::Sql(sql, line) => queries.push((Query::Sql(sql), line)),
+                ScriptItem::Command(command) => {
                     if !queries.is_empty() {
-                        // What stands before it comes first.
-                        self.ahead.push_front(Piece::Command(command));
+                        // The statements before the meta-command run first.
+                        self.pending.push_front(ScriptItem::Command(command));
                         break;
                     }
-                    if let Some(query) = self.command(&command, host, kernel) {
+                    if let Some(query) = self.run_meta_command(&command, host, kernel) {
                         queries.push((query, 0));
                         break;
                     }
@@ -149,12 +148,12 @@ impl Psql {
             }
         }
         if !queries.is_empty() {
-            self.ask(queries, host, kernel);
+            self.send_queries(queries, host, kernel);
             return Ok(());
         }
         if self.is_interactive {
             prompt(&self.prompt(), host, kernel);
-            self.stage = Stage::Prompted;
+            self.stage = Stage::AwaitingInput;
             return Ok(());
         }
         if self.options.tasks.is_empty() {
@@ -162,16 +161,16 @@ impl Psql {
                 self.stage = Stage::Done;
                 return Ok(());
             }
-            let text = self.input.all(host, kernel)?;
-            self.ahead = Script::pieces(&String::from_utf8_lossy(&text)).into();
+            let text = self.input.read_to_end(host, kernel)?;
+            self.pending = ScriptSplitter::split(&String::from_utf8_lossy(&text)).into();
             self.is_greeted = true;
             return Ok(());
         }
         match self.options.tasks.remove(0) {
             Task::Command(text) => match text.strip_prefix('\\') {
-                Some(command) => self.ahead.push_back(Piece::Command(command.to_owned())),
-                // A text goes to the server as a whole, and what it holds is one transaction.
-                None if !text.trim().is_empty() => self.ahead.push_back(Piece::Sql(text, 0)),
+                Some(command) => self.pending.push_back(ScriptItem::Command(command.to_owned())),
+                // A `-c` string is sent as a whole and runs as one transaction.
+                None if !text.trim().is_empty() => self.pending.push_back(ScriptItem::Sql(text, 0)),
                 None => {}
             },
             Task::File(file) => self.include(&file, host, kernel)?,
@@ -182,28 +181,30 @@ impl Psql {
 
     /// Reads a file of statements; `-` is the standard input.
     fn include(&mut self, file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        self.files += 1;
-        if self.files > FILES_MAX {
-            self.speech.complain(&format!("psql: error: {file}: Too many open files"));
+        self.opened_files += 1;
+        if self.opened_files > FILES_MAX {
+            self.output.print_error(&format!("psql: error: {file}: Too many open files"));
             (self.code, self.stage) = (1, Stage::Done);
-            self.ahead.clear();
+            self.pending.clear();
             return Ok(());
         }
         let text = if file == "-" {
-            self.input.all(host, kernel).inspect_err(|_| self.options.tasks.insert(0, Task::File("-".into())))?
+            self.input
+                .read_to_end(host, kernel)
+                .inspect_err(|_| self.options.tasks.insert(0, Task::File("-".into())))?
         } else {
-            match read(file, host, kernel) {
+            match read_file(file, host, kernel) {
                 Ok(text) => text,
                 Err(error) => {
-                    self.speech.complain(&format!("psql: error: {file}: {error}"));
+                    self.output.print_error(&format!("psql: error: {file}: {error}"));
                     (self.code, self.stage) = (1, Stage::Done);
                     return Ok(());
                 }
             }
         };
         self.file = Some(if file == "-" { "<stdin>".into() } else { file.to_owned() });
-        let pieces = Script::pieces(&String::from_utf8_lossy(&text));
-        pieces.into_iter().rev().for_each(|piece| self.ahead.push_front(piece));
+        let pieces = ScriptSplitter::split(&String::from_utf8_lossy(&text));
+        pieces.into_iter().rev().for_each(|piece| self.pending.push_front(piece));
         Ok(())
     }
 
@@ -213,61 +214,60 @@ impl Psql {
             Some((_, false)) => "*",
             Some((_, true)) => "!",
         };
-        format!("{}{}{mark}# ", self.options.database, self.script.sign())
+        format!("{}{}{mark}# ", self.options.database, self.script.prompt_char())
     }
 
-    /// A line from the person.
-    fn typed(&mut self, line: Option<String>) {
+    /// `None` is EOF.
+    fn on_input_line(&mut self, line: Option<String>) {
         let Some(line) = line else {
-            self.speech.say("\\q\n");
+            self.output.print("\\q\n");
             self.stage = Stage::Done;
             return;
         };
-        if self.script.sign() == '=' {
+        if self.script.prompt_char() == '=' {
             match line.trim().trim_end_matches(';') {
                 "exit" | "quit" => {
                     self.stage = Stage::Done;
                     return;
                 }
                 "help" => {
-                    self.speech.say("You are using psql, the command-line interface to PostgreSQL.\nType:  \\copyright for distribution terms\n       \\h for help with SQL commands\n       \\? for help with psql commands\n       \\g or terminate with semicolon to execute query\n       \\q to quit\n");
+                    self.output.print("You are using psql, the command-line interface to PostgreSQL.\nType:  \\copyright for distribution terms\n       \\h for help with SQL commands\n       \\? for help with psql commands\n       \\g or terminate with semicolon to execute query\n       \\q to quit\n");
                     return;
                 }
                 _ => {}
             }
         } else if line.trim() == "\\r" {
-            self.script.forget();
-            self.speech.say("Query buffer reset (cleared).\n");
+            self.script.reset();
+            self.output.print("Query buffer reset (cleared).\n");
             return;
         }
-        self.ahead.extend(self.script.take(&line));
+        self.pending.extend(self.script.push_line(&line));
     }
 
-    /// A line about itself.
-    fn tell(&mut self, text: &str) {
-        self.speech.say(format!("{text}\n"));
+    fn print_line(&mut self, text: &str) {
+        self.output.print(format!("{text}\n"));
     }
 
-    fn ask(&mut self, queries: Vec<(Query, usize)>, host: HostPid, kernel: &mut Kernel<'_>) {
-        let (again, moments): (Vec<Query>, Vec<Moment>) =
+    fn send_queries(&mut self, queries: Vec<(Query, usize)>, host: HostPid, kernel: &mut Kernel<'_>) {
+        let (replayed, moments): (Vec<Query>, Vec<ReplayState>) =
             self.transaction.iter().flat_map(|(queries, _)| queries.iter().cloned()).unzip();
-        let skipped = again.len();
-        let asked = Asked {
+        let skipped = replayed.len();
+        let request = PgRequest {
             user: self.options.user.clone(),
             password: self.options.password.clone(),
             database: self.options.database.clone(),
             is_local: false,
-            stops: self.options.stops,
-            queries: again.into_iter().chain(queries.iter().map(|(query, _)| query.clone())).collect(),
+            stops: self.options.stops_on_error,
+            queries: replayed.into_iter().chain(queries.iter().map(|(query, _)| query.clone())).collect(),
             moments,
         };
-        // Such a question can always be written.
-        self.dial.say(serde_json::to_vec(&asked).unwrap_or_default(), host, kernel);
-        self.stage = Stage::Asking(queries, skipped);
+        // Serializing a request cannot fail.
+        self.connection.send(serde_json::to_vec(&request).unwrap_or_default(), host, kernel);
+        self.stage = Stage::AwaitingResponse(queries, skipped);
     }
 }
 
-fn read(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u8>, String> {
+fn read_file(file: &str, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Vec<u8>, String> {
     let process = kernel.sandbox.processes.get(&host).ok_or("No such process")?;
     let (container, user, cwd) =
         (process.container.ok_or("No such file or directory")?, process.user, process.cwd.clone());

@@ -1,7 +1,7 @@
-//! The command line of `psql`, with the variables and addresses that say the same.
+//! The options of `psql`, from the command line, `PG*` variables and connection strings.
 
-use super::table::{Shape, Style};
-use crate::command::{Context, Refusal};
+use super::table::{OutputFormat, Style};
+use crate::command::{CommandError, Context};
 
 /// What `psql` is to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,26 +12,25 @@ pub(super) enum Task {
     File(String),
 }
 
-/// What is wanted.
 #[derive(Clone, Debug)]
 pub(super) struct Options {
-    /// None: the socket in the container.
+    /// `None` is the Unix socket in the container.
     pub(super) host: Option<String>,
     pub(super) port: u16,
     pub(super) user: String,
     pub(super) database: String,
     pub(super) password: Option<String>,
-    /// `-w`: it never asks for a password.
-    pub(super) never_asks: bool,
+    /// `-w`: never prompt for a password.
+    pub(super) never_prompts: bool,
     pub(super) is_quiet: bool,
     /// `ON_ERROR_STOP`
-    pub(super) stops: bool,
+    pub(super) stops_on_error: bool,
     pub(super) style: Style,
     pub(super) tasks: Vec<Task>,
 }
 
-/// Long options with the letter that means the same.
-const LONG: &[(&str, char)] = &[
+/// Long options and their short equivalents.
+const LONG_OPTIONS: &[(&str, char)] = &[
     ("host", 'h'),
     ("port", 'p'),
     ("username", 'U'),
@@ -54,15 +53,10 @@ const LONG: &[(&str, char)] = &[
     ("pset", 'P'),
 ];
 
-/// Letters that take a value.
-const VALUED: &str = "hpUdcfFvPRTLo";
+const OPTIONS_WITH_VALUE: &str = "hpUdcfFvPRTLo";
 
 impl Options {
-    /// Reads the command line.
-    ///
-    /// # Errors
-    /// The exit code and what is said.
-    pub(super) fn read(context: &Context<'_, '_>, own_name: &str, version: &str) -> Result<Self, Refusal> {
+    pub(super) fn parse(context: &Context<'_, '_>, os_user: &str, version: &str) -> Result<Self, CommandError> {
         let env = |name: &str| context.env.get(name).filter(|value| !value.is_empty()).cloned();
         let mut options = Self {
             host: env("PGHOST").filter(|host| !host.starts_with('/')),
@@ -70,32 +64,32 @@ impl Options {
             user: env("PGUSER").unwrap_or_default(),
             database: env("PGDATABASE").unwrap_or_default(),
             password: env("PGPASSWORD"),
-            never_asks: false,
+            never_prompts: false,
             is_quiet: false,
-            stops: false,
+            stops_on_error: false,
             style: Style::default(),
             tasks: Vec::new(),
         };
         let mut operands = Vec::new();
-        let mut words = context.argv[1..].iter();
-        while let Some(word) = words.next() {
+        let mut args = context.argv[1..].iter();
+        while let Some(word) = args.next() {
             let mut letters: Vec<(char, Option<String>)> = Vec::new();
             if word == "--csv" {
-                options.style.shape = Shape::Csv;
+                options.style.format = OutputFormat::Csv;
             } else if let Some(long) = word.strip_prefix("--") {
                 let (name, value) =
                     long.split_once('=').map_or((long, None), |(name, value)| (name, Some(value.to_owned())));
-                let wrong = || {
+                let message = || {
                     format!("psql: unrecognized option '{word}'\npsql: hint: Try \"psql --help\" for more information.")
                 };
-                let (_, letter) = LONG.iter().find(|(own, _)| *own == name).ok_or_else(|| (1, wrong()))?;
+                let (_, letter) = LONG_OPTIONS.iter().find(|(own, _)| *own == name).ok_or_else(|| (1, message()))?;
                 letters.push((*letter, value));
             } else if let Some(short) = word.strip_prefix('-').filter(|short| !short.is_empty()) {
                 for (at, letter) in short.char_indices() {
                     let rest = &short[at + letter.len_utf8()..];
-                    let takes = VALUED.contains(letter);
-                    letters.push((letter, Some(rest.to_owned()).filter(|rest| takes && !rest.is_empty())));
-                    if takes {
+                    let takes_value = OPTIONS_WITH_VALUE.contains(letter);
+                    letters.push((letter, Some(rest.to_owned()).filter(|rest| takes_value && !rest.is_empty())));
+                    if takes_value {
                         break;
                     }
                 }
@@ -104,26 +98,26 @@ impl Options {
             }
             for (letter, value) in letters {
                 let value = match value {
-                    None if VALUED.contains(letter) => {
-                        let wrong = format!(
+                    None if OPTIONS_WITH_VALUE.contains(letter) => {
+                        let message = format!(
                             "psql: option requires an argument -- '{letter}'\npsql: hint: Try \"psql --help\" for more information."
                         );
-                        Some(words.next().cloned().ok_or((1, wrong))?)
+                        Some(args.next().cloned().ok_or((1, message))?)
                     }
                     value => value,
                 };
-                options.take(letter, value.unwrap_or_default(), version)?;
+                options.apply_option(letter, value.unwrap_or_default(), version)?;
             }
         }
         let mut operands = operands.into_iter();
         if let Some(database) = operands.next() {
-            options.connect(&database);
+            options.apply_connection_string(&database);
         }
         if let Some(user) = operands.next() {
             options.user = user;
         }
         if options.user.is_empty() {
-            options.user = own_name.to_owned();
+            options.user = os_user.to_owned();
         }
         if options.database.is_empty() {
             options.database.clone_from(&options.user);
@@ -131,33 +125,34 @@ impl Options {
         Ok(options)
     }
 
-    fn take(&mut self, letter: char, value: String, version: &str) -> Result<(), Refusal> {
+    fn apply_option(&mut self, letter: char, value: String, version: &str) -> Result<(), CommandError> {
         match letter {
             'h' => self.host = Some(value).filter(|host| !host.is_empty() && !host.starts_with('/')),
             'p' => {
-                let wrong = format!("psql: error: invalid integer value \"{value}\" for connection option \"port\"");
-                self.port = value.parse().map_err(|_| (2, wrong))?;
+                let message = format!("psql: error: invalid integer value \"{value}\" for connection option \"port\"");
+                self.port = value.parse().map_err(|_| (2, message))?;
             }
             'U' => self.user = value,
-            'd' => self.connect(&value),
+            'd' => self.apply_connection_string(&value),
             'c' => self.tasks.push(Task::Command(value)),
             'f' => self.tasks.push(Task::File(value)),
             'l' => {
                 self.tasks.push(Task::Command("\\l".into()));
                 self.database = "postgres".into();
             }
-            'w' => self.never_asks = true,
+            'w' => self.never_prompts = true,
             'q' => self.is_quiet = true,
-            't' => self.style.is_bare = true,
-            'A' => self.style.shape = Shape::Plain,
+            't' => self.style.is_tuples_only = true,
+            'A' => self.style.format = OutputFormat::Unaligned,
             'x' => self.style.is_expanded = true,
             'F' => self.style.separator = value,
             'v' => {
-                self.stops |= matches!(value.as_str(), "ON_ERROR_STOP=1" | "ON_ERROR_STOP=on" | "ON_ERROR_STOP=true")
+                self.stops_on_error |=
+                    matches!(value.as_str(), "ON_ERROR_STOP=1" | "ON_ERROR_STOP=on" | "ON_ERROR_STOP=true")
             }
             'P' => match value.split_once('=') {
                 Some(("null", text)) => self.style.null = text.to_owned(),
-                Some(("tuples_only", _)) | None if value.starts_with("tuples_only") => self.style.is_bare = true,
+                Some(("tuples_only", _)) | None if value.starts_with("tuples_only") => self.style.is_tuples_only = true,
                 _ => {}
             },
             'W' | 'X' | 'n' | 'b' => {}
@@ -170,14 +165,15 @@ impl Options {
     }
 
     /// A database, an address such as `postgresql://user:password@host:port/database`, or `host=… user=…`.
-    pub(super) fn connect(&mut self, target: &str) {
+    pub(super) fn apply_connection_string(&mut self, target: &str) {
         let address = target.strip_prefix("postgresql://").or_else(|| target.strip_prefix("postgres://"));
         if let Some(address) = address {
             let address = address.split('?').next().unwrap_or_default();
-            let (place, database) = address.split_once('/').unwrap_or((address, ""));
-            let (login, place) = place.rsplit_once('@').map_or(("", place), |(login, place)| (login, place));
+            let (authority, database) = address.split_once('/').unwrap_or((address, ""));
+            let (login, authority) =
+                authority.rsplit_once('@').map_or(("", authority), |(login, authority)| (login, authority));
             let (user, password) = login.split_once(':').map_or((login, None), |(user, own)| (user, Some(own)));
-            let (host, port) = place.split_once(':').unwrap_or((place, ""));
+            let (host, port) = authority.split_once(':').unwrap_or((authority, ""));
             for (own, given) in [(&mut self.user, user), (&mut self.database, database)] {
                 if !given.is_empty() {
                     *own = given.to_owned();

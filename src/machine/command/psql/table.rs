@@ -1,23 +1,22 @@
-//! Tables as `psql` prints them. Source: recordings of psql 18; `print.c` for what stands where.
+//! Tables as `psql` prints them. Source: recordings of psql 18; `print.c` for the layout.
 
-use crate::data::postgres::wire::Shown;
+use crate::data::postgres::protocol::StatementResult;
 
-/// How tables are printed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Shape {
+pub(crate) enum OutputFormat {
     Aligned,
     /// `-A`
-    Plain,
+    Unaligned,
     /// `--csv`
     Csv,
 }
 
-/// All that can be said about printing.
+/// The print options.
 #[derive(Clone, Debug)]
 pub(crate) struct Style {
-    pub(crate) shape: Shape,
+    pub(crate) format: OutputFormat,
     /// `-t`: rows only.
-    pub(crate) is_bare: bool,
+    pub(crate) is_tuples_only: bool,
     /// `-x`: each row on lines of its own.
     pub(crate) is_expanded: bool,
     pub(crate) separator: String,
@@ -26,36 +25,45 @@ pub(crate) struct Style {
 
 impl Default for Style {
     fn default() -> Self {
-        Self { shape: Shape::Aligned, is_bare: false, is_expanded: false, separator: "|".into(), null: String::new() }
+        Self {
+            format: OutputFormat::Aligned,
+            is_tuples_only: false,
+            is_expanded: false,
+            separator: "|".into(),
+            null: String::new(),
+        }
     }
 }
 
 type Columns = [(String, bool)];
 
-/// A table as text; nothing where there is none.
-pub(crate) fn shown(table: &Shown, style: &Style) -> String {
+/// Empty for a result without columns.
+pub(crate) fn format_table(table: &StatementResult, style: &Style) -> String {
     let Some(columns) = &table.columns else { return String::new() };
     let cell = |cell: &Option<String>| cell.clone().unwrap_or_else(|| style.null.clone());
     let rows: Vec<Vec<String>> = table.rows.iter().map(|row| row.iter().map(cell).collect()).collect();
     let footer = match &table.footer {
-        _ if style.is_bare => String::new(),
+        _ if style.is_tuples_only => String::new(),
         Some(lines) => lines.iter().filter(|line| !line.is_empty()).map(|line| format!("{line}\n")).collect(),
         None if style.is_expanded => String::new(),
         None if rows.len() == 1 => "(1 row)\n".into(),
         None => format!("({} rows)\n", rows.len()),
     };
-    match style.shape {
-        Shape::Csv => csv(columns, &rows, style),
-        Shape::Plain if style.is_expanded => expanded_plain(columns, &rows, style),
-        Shape::Plain => {
+    match style.format {
+        OutputFormat::Csv => csv(columns, &rows, style),
+        OutputFormat::Unaligned if style.is_expanded => expanded_unaligned(columns, &rows, style),
+        OutputFormat::Unaligned => {
             let names: Vec<&str> = columns.iter().map(|(name, _)| name.as_str()).collect();
-            let head = if style.is_bare { String::new() } else { names.join(&style.separator) + "\n" };
-            let title =
-                if style.is_bare || table.title.is_empty() { String::new() } else { format!("{}\n", table.title) };
+            let head = if style.is_tuples_only { String::new() } else { names.join(&style.separator) + "\n" };
+            let title = if style.is_tuples_only || table.title.is_empty() {
+                String::new()
+            } else {
+                format!("{}\n", table.title)
+            };
             title + &head + &rows.iter().map(|row| row.join(&style.separator) + "\n").collect::<String>() + &footer
         }
-        Shape::Aligned if style.is_expanded => expanded(columns, &rows) + "\n",
-        Shape::Aligned => aligned(&table.title, columns, &rows, style) + &footer + "\n",
+        OutputFormat::Aligned if style.is_expanded => expanded(columns, &rows) + "\n",
+        OutputFormat::Aligned => aligned(&table.title, columns, &rows, style) + &footer + "\n",
     }
 }
 
@@ -63,16 +71,16 @@ fn width(text: &str) -> usize {
     text.lines().map(unicode_width::UnicodeWidthStr::width).max().unwrap_or(0)
 }
 
-fn centered(text: &str, room: usize) -> String {
-    let free = room.saturating_sub(width(text));
-    format!("{}{text}{}", " ".repeat(free / 2), " ".repeat(free - free / 2))
+fn centered(text: &str, column_width: usize) -> String {
+    let padding = column_width.saturating_sub(width(text));
+    format!("{}{text}{}", " ".repeat(padding / 2), " ".repeat(padding - padding / 2))
 }
 
 fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
     let widest = |index: usize| rows.iter().map(|row| width(&row[index])).max().unwrap_or(0);
     let widths: Vec<usize> = columns.iter().enumerate().map(|(at, (name, _))| width(name).max(widest(at))).collect();
     let mut text = String::new();
-    if !style.is_bare {
+    if !style.is_tuples_only {
         if !title.is_empty() {
             let total = widths.iter().map(|width| width + 3).sum::<usize>().saturating_sub(1);
             text += &format!("{}{title}\n", " ".repeat(total.saturating_sub(width(title)) / 2));
@@ -82,28 +90,28 @@ fn aligned(title: &str, columns: &Columns, rows: &[Vec<String>], style: &Style) 
         text += &(widths.iter().map(|width| "-".repeat(width + 2)).collect::<Vec<_>>().join("+") + "\n");
     }
     for row in rows {
-        text += &line(columns, &widths, row);
+        text += &aligned_row(columns, &widths, row);
     }
     text
 }
 
-/// A row; texts of several lines make it as high as the highest of them.
-fn line(columns: &Columns, widths: &[usize], row: &[String]) -> String {
+/// A row is as high as its tallest multi-line cell.
+fn aligned_row(columns: &Columns, widths: &[usize], row: &[String]) -> String {
     let cells: Vec<Vec<&str>> = row.iter().map(|cell| cell.split('\n').collect()).collect();
     let height = cells.iter().map(Vec::len).max().unwrap_or(1);
     let mut text = String::new();
     for at in 0..height {
         let mut parts = Vec::new();
-        for (index, ((_, is_right), room)) in columns.iter().zip(widths).enumerate() {
-            let own = cells[index].get(at).copied().unwrap_or_default();
-            let goes_on = at + 1 < cells[index].len();
-            let free = " ".repeat(room.saturating_sub(width(own)));
+        for (index, ((_, is_right), column_width)) in columns.iter().zip(widths).enumerate() {
+            let cell_line = cells[index].get(at).copied().unwrap_or_default();
+            let continues = at + 1 < cells[index].len();
+            let padding = " ".repeat(column_width.saturating_sub(width(cell_line)));
             let is_last = index + 1 == columns.len();
-            parts.push(match (is_right, goes_on) {
-                (true, _) => format!(" {free}{own}{}", if is_last { "" } else { " " }),
-                (false, true) => format!(" {own}{free}+"),
-                (false, false) if is_last => format!(" {own}"),
-                (false, false) => format!(" {own}{free} "),
+            parts.push(match (is_right, continues) {
+                (true, _) => format!(" {padding}{cell_line}{}", if is_last { "" } else { " " }),
+                (false, true) => format!(" {cell_line}{padding}+"),
+                (false, false) if is_last => format!(" {cell_line}"),
+                (false, false) => format!(" {cell_line}{padding} "),
             });
         }
         text += &(parts.join("|") + "\n");
@@ -126,7 +134,7 @@ fn expanded(columns: &Columns, rows: &[Vec<String>]) -> String {
     text
 }
 
-fn expanded_plain(columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
+fn expanded_unaligned(columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
     let row = |row: &Vec<String>| {
         let pairs = columns.iter().zip(row).map(|((name, _), cell)| format!("{name}{}{cell}\n", style.separator));
         pairs.collect::<String>()
@@ -142,6 +150,6 @@ fn csv(columns: &Columns, rows: &[Vec<String>], style: &Style) -> String {
     let line = |cells: Vec<String>| cells.join(",") + "\n";
     let head = line(columns.iter().map(|(name, _)| quoted(name)).collect());
     let rows = rows.iter().map(|row| line(row.iter().map(|cell| quoted(cell)).collect()));
-    let head = if style.is_bare { String::new() } else { head };
+    let head = if style.is_tuples_only { String::new() } else { head };
     head + &rows.collect::<String>()
 }

@@ -1,81 +1,79 @@
-//! `redis-cli`: one command, commands from a pipe, or a person at its prompt.
+//! `redis-cli`: runs one command, or commands from a pipe or an interactive prompt.
 //!
-//! The server remembers nothing of a client, so password, database and an open transaction are sent again before each command, and
-//! what is said to them is passed over.
+//! The server keeps no session state, so `AUTH`, `SELECT` and an open transaction are replayed before each command, and their
+//! replies are skipped.
 
 mod options;
-mod show;
+mod printer;
 
 use self::options::{Format, Options};
-use super::dial::{Dial, Heard};
-use super::lines::{Lines, prompt, terminal};
-use super::{Context, Refusal};
+use super::connection::{Connection, Received};
+use super::stdio::{LineReader, prompt, terminal};
+use super::{CommandError, Context};
 use crate::data::redis::PROTOCOL;
 use crate::data::redis::resp::{Reader, Reply, write_command};
-use crate::data::redis::split::split;
+use crate::data::redis::split::split_args;
 use crate::kernel::Kernel;
-use crate::kernel::process::{HostPid, Waiting};
+use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
-/// How often a client asks again that waits for something in a list.
-const PERIOD: SimDuration = SimDuration::from_millis(250);
+/// `BLPOP` and `BRPOP` are modelled by polling.
+const BLOCKING_POLL_INTERVAL: SimDuration = SimDuration::from_millis(250);
 
 type Command = Vec<Vec<u8>>;
 
-/// A `redis-cli` at work.
+/// A running `redis-cli`.
 #[derive(Clone, Debug)]
 pub(super) struct RedisCli {
     options: Options,
     format: Format,
-    dial: Dial,
+    connection: Connection,
     stage: Stage,
-    input: Lines,
-    /// It reads commands instead of having one.
-    reads: bool,
+    input: LineReader,
+    /// Commands come from stdin rather than the command line.
+    reads_commands: bool,
     is_interactive: bool,
     is_connected: bool,
-    /// The database of the prompt.
+    /// The selected database.
     database: String,
     /// Commands since `MULTI`.
     transaction: Vec<Command>,
-    /// What the server thinks of password and database was heard.
-    has_greeted: bool,
-    /// Until when it waits for something in a list; without a limit where it is the end of time.
+    /// Set after the first exchange, so that `AUTH` and `SELECT` errors are reported once.
+    is_handshake_done: bool,
+    /// The deadline of `BLPOP` or `BRPOP`; `SimTime::MAX` without a timeout.
     blocked_until: Option<SimTime>,
     code: i32,
 }
 
 #[derive(Clone, Debug)]
 enum Stage {
-    /// What comes next is to be found out.
-    Next,
-    /// A prompt stands there.
-    Prompted,
-    /// A command is under way; so many answers come before its own.
-    Talking(Command, usize),
-    /// The same command comes again at this instant.
-    Resting(Command, SimTime),
+    Ready,
+    AwaitingInput,
+    /// The command in flight, and the number of preamble replies to skip.
+    AwaitingReply(Command, usize),
+    /// The command is sent again at this time.
+    Sleeping(Command, SimTime),
     Done,
 }
 
 impl RedisCli {
-    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, Refusal> {
-        let options = Options::read(context)?;
+    pub(super) fn new(context: &mut Context<'_, '_>) -> Result<Self, CommandError> {
+        let options = Options::parse(context)?;
         let is_terminal = |number| terminal(number, context.host, context.kernel).is_some();
         let format = options.format.unwrap_or(if is_terminal(1) { Format::Pretty } else { Format::Raw });
-        let reads = options.command.is_empty() && !options.reads_last;
+        let reads_commands = options.command.is_empty() && !options.reads_last_arg;
         Ok(Self {
             format,
-            dial: Dial::new(&options.host, options.port, PROTOCOL),
-            stage: Stage::Next,
-            input: Lines::default(),
-            reads,
-            is_interactive: reads && is_terminal(0),
+            connection: Connection::new(&options.host, options.port, PROTOCOL),
+            stage: Stage::Ready,
+            input: LineReader::default(),
+            reads_commands,
+            is_interactive: reads_commands && is_terminal(0),
             is_connected: true,
             database: options.database.clone().unwrap_or_else(|| "0".into()),
             transaction: Vec::new(),
-            has_greeted: false,
+            is_handshake_done: false,
             blocked_until: None,
             code: 0,
             options,
@@ -83,63 +81,63 @@ impl RedisCli {
     }
 
     pub(super) fn step(&mut self, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) -> Result<i32, Step> {
-        if self.options.warns {
-            self.options.warns = false;
-            complain(
+        if self.options.warns_about_password {
+            self.options.warns_about_password = false;
+            print_error(
                 out,
                 "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.",
             );
         }
         loop {
-            // A prompt is written at once, so everything else has to stand there before.
+            // A prompt is written directly, so all other output must be flushed first.
             if self.is_interactive && !out.iter().all(Vec::is_empty) {
-                return Err(Step::Again);
+                return Err(Step::Exec);
             }
-            match std::mem::replace(&mut self.stage, Stage::Next) {
-                Stage::Next => self.begin(host, kernel)?,
-                Stage::Prompted => {
-                    let line = self.input.next(host, kernel).inspect_err(|_| self.stage = Stage::Prompted)?;
+            match std::mem::replace(&mut self.stage, Stage::Ready) {
+                Stage::Ready => self.advance(host, kernel)?,
+                Stage::AwaitingInput => {
+                    let line = self.input.next_line(host, kernel).inspect_err(|_| self.stage = Stage::AwaitingInput)?;
                     match line {
-                        Some(line) => self.obey(&line, host, kernel, out),
+                        Some(line) => self.run_line(&line, host, kernel, out),
                         None => self.stage = Stage::Done,
                     }
                 }
-                Stage::Talking(command, skipped) => match self.dial.hear(host, kernel) {
-                    Ok(heard) => self.hear(heard, command, skipped, kernel.now, out),
+                Stage::AwaitingReply(command, skipped) => match self.connection.receive(host, kernel) {
+                    Ok(received) => self.on_reply(received, command, skipped, kernel.now, out),
                     Err(step) => {
-                        self.stage = Stage::Talking(command, skipped);
+                        self.stage = Stage::AwaitingReply(command, skipped);
                         return Err(step);
                     }
                 },
-                Stage::Resting(command, until) if kernel.now < until => {
-                    self.stage = Stage::Resting(command, until);
-                    return Err(Step::Wait(Waiting::Time, Some(until)));
+                Stage::Sleeping(command, until) if kernel.now < until => {
+                    self.stage = Stage::Sleeping(command, until);
+                    return Err(Step::Wait(WaitReason::Time, Some(until)));
                 }
-                Stage::Resting(command, _) => self.send(command, host, kernel),
+                Stage::Sleeping(command, _) => self.send(command, host, kernel),
                 Stage::Done => return Ok(self.code),
             }
         }
     }
 
-    /// Sends the command of the command line, or sees to the next line of input.
-    fn begin(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
-        if !self.reads {
-            let mut command: Command = self.options.command.iter().map(|word| word.clone().into_bytes()).collect();
-            if self.options.reads_last {
-                command.push(self.input.all(host, kernel)?);
+    /// Sends the command from the command line, or prepares to read the next line.
+    fn advance(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<(), Step> {
+        if !self.reads_commands {
+            let mut command: Command = self.options.command.iter().map(|arg| arg.clone().into_bytes()).collect();
+            if self.options.reads_last_arg {
+                command.push(self.input.read_to_end(host, kernel)?);
             }
             self.send(command, host, kernel);
             return Ok(());
         }
         if self.is_interactive {
-            if !self.has_greeted {
+            if !self.is_handshake_done {
                 // It connects before it shows its first prompt.
                 self.send(Vec::new(), host, kernel);
                 return Ok(());
             }
             prompt(&self.prompt(), host, kernel);
         }
-        self.stage = Stage::Prompted;
+        self.stage = Stage::AwaitingInput;
         Ok(())
     }
 
@@ -152,130 +150,132 @@ impl RedisCli {
         format!("{}:{}{database}{transaction}> ", self.options.host, self.options.port)
     }
 
-    /// A line that was typed, or came through a pipe.
-    fn obey(&mut self, line: &str, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
-        match split(line) {
+    fn run_line(&mut self, line: &str, host: HostPid, kernel: &mut Kernel<'_>, out: &mut [Vec<u8>; 2]) {
+        match split_args(line) {
             None => out[0].extend_from_slice(b"Invalid argument(s)\n"),
-            Some(words) if words.is_empty() => {}
-            Some(words) => match words[0].to_ascii_lowercase().as_slice() {
+            Some(args) if args.is_empty() => {}
+            Some(args) => match args[0].to_ascii_lowercase().as_slice() {
                 b"quit" | b"exit" => {
-                    if !self.is_interactive && words[0].eq_ignore_ascii_case(b"quit") {
+                    if !self.is_interactive && args[0].eq_ignore_ascii_case(b"quit") {
                         out[0].extend_from_slice(b"OK\n");
                     }
                     self.stage = Stage::Done;
                 }
                 b"help" | b"?" | b"clear" if self.is_interactive => {
-                    complain(
+                    print_error(
                         out,
                         "podlab does not model the help of redis-cli: https://redis.io/docs/latest/commands/",
                     );
                 }
-                _ => self.send(words, host, kernel),
+                _ => self.send(args, host, kernel),
             },
         }
     }
 
-    /// What has to be said before every command.
-    fn opening(&self) -> Vec<Command> {
-        let words = |words: &[&str]| words.iter().map(|word| word.as_bytes().to_vec()).collect();
-        let mut opening: Vec<Command> = Vec::new();
+    /// The commands that restore the session before each command.
+    fn preamble(&self) -> Vec<Command> {
+        let args = |args: &[&str]| args.iter().map(|arg| arg.as_bytes().to_vec()).collect();
+        let mut preamble: Vec<Command> = Vec::new();
         match (&self.options.user, &self.options.password) {
-            (Some(user), Some(password)) => opening.push(words(&["auth", user, password])),
-            (None, Some(password)) => opening.push(words(&["auth", password])),
+            (Some(user), Some(password)) => preamble.push(args(&["auth", user, password])),
+            (None, Some(password)) => preamble.push(args(&["auth", password])),
             _ => {}
         }
         if self.database != "0" {
-            opening.push(words(&["select", &self.database]));
+            preamble.push(args(&["select", &self.database]));
         }
-        opening.extend(self.transaction.iter().cloned());
-        opening
+        preamble.extend(self.transaction.iter().cloned());
+        preamble
     }
 
     fn send(&mut self, command: Command, host: HostPid, kernel: &mut Kernel<'_>) {
-        let (opening, mut bytes) = (self.opening(), Vec::new());
-        opening
+        let (preamble, mut bytes) = (self.preamble(), Vec::new());
+        preamble
             .iter()
-            .chain(Some(&command).filter(|words| !words.is_empty()))
-            .for_each(|words| write_command(words, &mut bytes));
-        self.dial.say(bytes, host, kernel);
-        self.stage = Stage::Talking(command, opening.len());
+            .chain(Some(&command).filter(|args| !args.is_empty()))
+            .for_each(|args| write_command(args, &mut bytes));
+        self.connection.send(bytes, host, kernel);
+        self.stage = Stage::AwaitingReply(command, preamble.len());
     }
 
-    fn hear(&mut self, heard: Heard, command: Command, skipped: usize, now: SimTime, out: &mut [Vec<u8>; 2]) {
-        let name = command.first().map(|word| word.to_ascii_lowercase()).unwrap_or_default();
-        let Heard::Bytes(bytes) = heard else {
+    fn on_reply(&mut self, received: Received, command: Command, skipped: usize, now: SimTime, out: &mut [Vec<u8>; 2]) {
+        let name = command.first().map(|arg| arg.to_ascii_lowercase()).unwrap_or_default();
+        let Received::Bytes(bytes) = received else {
             self.is_connected = false;
-            self.has_greeted = true;
+            self.is_handshake_done = true;
             self.transaction.clear();
-            match heard {
-                Heard::Closed if name == b"shutdown" => {}
-                Heard::Closed => {
-                    complain(out, "Error: Server closed the connection");
+            match received {
+                Received::Closed if name == b"shutdown" => {}
+                Received::Closed => {
+                    print_error(out, "Error: Server closed the connection");
                     self.code = 1;
                 }
-                heard => {
+                received => {
                     let Options { host, port, .. } = &self.options;
-                    complain(out, &format!("Could not connect to Redis at {host}:{port}: {}", heard.trouble()));
+                    print_error(
+                        out,
+                        &format!("Could not connect to Redis at {host}:{port}: {}", received.error_message()),
+                    );
                     self.code = 1;
                 }
             }
-            self.stage = if self.is_interactive { Stage::Next } else { Stage::Done };
+            self.stage = if self.is_interactive { Stage::Ready } else { Stage::Done };
             return;
         };
         self.is_connected = true;
         let mut reader = Reader::new(&bytes);
-        for words in self.opening().iter().take(skipped) {
+        for args in self.preamble().iter().take(skipped) {
             let reply = reader.reply();
-            if let Some(Reply::Error(text)) = reply.filter(|_| !self.has_greeted) {
-                complain(
+            if let Some(Reply::Error(text)) = reply.filter(|_| !self.is_handshake_done) {
+                print_error(
                     out,
-                    &match words[0].as_slice() {
+                    &match args[0].as_slice() {
                         b"auth" => format!("AUTH failed: {text}"),
                         _ => format!("SELECT {} failed: {text}", self.database),
                     },
                 );
             }
         }
-        self.has_greeted = true;
+        self.is_handshake_done = true;
         if command.is_empty() {
             return;
         }
         let Some(reply) = reader.reply() else {
-            complain(out, "Error: Protocol error, got \"H\" as reply type byte");
+            print_error(out, "Error: Protocol error, got \"H\" as reply type byte");
             (self.stage, self.code) = (Stage::Done, 1);
             return;
         };
-        if reply == Reply::Nil && self.waits(&name, &command, now) {
-            self.stage = Stage::Resting(command, now + PERIOD);
+        if reply == Reply::Nil && self.keeps_blocking(&name, &command, now) {
+            self.stage = Stage::Sleeping(command, now + BLOCKING_POLL_INTERVAL);
             return;
         }
         self.blocked_until = None;
-        self.learn(&name, &command, &reply);
+        self.update_session(&name, &command, &reply);
         if let (true, Reply::List(parts)) = (self.options.scans, &reply) {
-            return self.go_on_scanning(parts, command, out);
+            return self.continue_scan(parts, command, out);
         }
         out[0].extend(match &reply {
-            // A page of text comes as it is.
+            // `INFO` is printed verbatim.
             Reply::Text(text) if name == b"info" && self.format != Format::Csv => text.to_vec(),
-            reply => show::shown(reply, self.format),
+            reply => printer::format_reply(reply, self.format),
         });
-        self.code = i32::from(self.options.tells && matches!(reply, Reply::Error(_)));
-        if !self.reads {
+        self.code = i32::from(self.options.fails_on_error && matches!(reply, Reply::Error(_)));
+        if !self.reads_commands {
             self.options.repeats = self.options.repeats.saturating_sub(1);
             self.stage = match self.options.repeats {
                 0 => Stage::Done,
-                _ => Stage::Resting(command, now + self.options.interval),
+                _ => Stage::Sleeping(command, now + self.options.interval),
             };
         }
     }
 
-    /// Whether it goes on waiting for something in a list.
-    fn waits(&mut self, name: &[u8], command: &Command, now: SimTime) -> bool {
+    /// Whether the command is a blocking pop that has not timed out.
+    fn keeps_blocking(&mut self, name: &[u8], command: &Command, now: SimTime) -> bool {
         if !matches!(name, b"blpop" | b"brpop") || !self.transaction.is_empty() {
             return false;
         }
         let until = *self.blocked_until.get_or_insert_with(|| {
-            let limit = command.last().and_then(|word| std::str::from_utf8(word).ok()?.parse::<f64>().ok());
+            let limit = command.last().and_then(|arg| std::str::from_utf8(arg).ok()?.parse::<f64>().ok());
             match limit.filter(|seconds| *seconds > 0.0) {
                 Some(seconds) => now + SimDuration::from_micros((seconds * 1e6) as u64),
                 None => SimTime::MAX,
@@ -284,44 +284,43 @@ impl RedisCli {
         now < until
     }
 
-    /// What the next prompt and the next opening have to know.
-    fn learn(&mut self, name: &[u8], command: &Command, reply: &Reply) {
-        let is_refused = matches!(reply, Reply::Error(_));
+    /// Records the state that the prompt and the preamble need.
+    fn update_session(&mut self, name: &[u8], command: &Command, reply: &Reply) {
+        let is_rejected = matches!(reply, Reply::Error(_));
         match name {
-            b"select" if !is_refused => {
-                self.database =
-                    command.get(1).map(|word| String::from_utf8_lossy(word).into_owned()).unwrap_or_default();
+            b"select" if !is_rejected => {
+                self.database = command.get(1).map(|arg| String::from_utf8_lossy(arg).into_owned()).unwrap_or_default();
             }
-            b"auth" if !is_refused => {
-                let words: Vec<String> =
-                    command[1..].iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
-                self.options.password = words.last().cloned();
-                self.options.user = if words.len() > 1 { words.first().cloned() } else { None };
+            b"auth" if !is_rejected => {
+                let args: Vec<String> =
+                    command[1..].iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
+                self.options.password = args.last().cloned();
+                self.options.user = if args.len() > 1 { args.first().cloned() } else { None };
             }
-            b"multi" if !is_refused => self.transaction = vec![command.clone()],
+            b"multi" if !is_rejected => self.transaction = vec![command.clone()],
             b"exec" | b"discard" => self.transaction.clear(),
-            // What was refused belongs to it as well: it is why EXEC will refuse the whole.
+            // Rejected commands are replayed too, because they make `EXEC` abort.
             _ if !self.transaction.is_empty() => self.transaction.push(command.clone()),
             _ => {}
         }
     }
 
-    fn go_on_scanning(&mut self, parts: &[Reply], mut command: Command, out: &mut [Vec<u8>; 2]) {
+    fn continue_scan(&mut self, parts: &[Reply], mut command: Command, out: &mut [Vec<u8>; 2]) {
         let [Reply::Text(cursor), Reply::List(keys)] = parts else {
             self.stage = Stage::Done;
             return;
         };
-        keys.iter().for_each(|key| out[0].extend(show::shown(key, Format::Raw)));
+        keys.iter().for_each(|key| out[0].extend(printer::format_reply(key, Format::Raw)));
         self.stage = if **cursor == *b"0" {
             Stage::Done
         } else {
             command[1] = cursor.to_vec();
-            Stage::Resting(command, SimTime::ZERO)
+            Stage::Sleeping(command, SimTime::ZERO)
         };
     }
 }
 
-fn complain(out: &mut [Vec<u8>; 2], text: &str) {
+fn print_error(out: &mut [Vec<u8>; 2], text: &str) {
     out[1].extend_from_slice(text.as_bytes());
     out[1].push(b'\n');
 }

@@ -1,12 +1,11 @@
-//! What stands before each member of an archive: one block in the ustar format.
+//! The ustar header block that precedes each member of an archive.
 
 use std::sync::Arc;
 
-use super::BLOCK;
+use super::BLOCK_SIZE;
 use crate::fs::{Content, Meta, Node};
 use podlab_model::time;
 
-/// What stands before each member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Header {
     pub(super) name: String,
@@ -20,8 +19,8 @@ pub(super) struct Header {
 }
 
 impl Header {
-    /// `None` for what has no bytes to be packed: a program of the catalogue.
-    pub(super) fn of(member: &str, node: &Node) -> Option<Self> {
+    /// `None` for an executable of the image catalogue, which has no bytes.
+    pub(super) fn from_node(member: &str, node: &Node) -> Option<Self> {
         let (meta, kind, link) = match node {
             Node::File(file) if matches!(file.content, Content::Executable(_)) => return None,
             Node::File(file) => (file.meta, b'0', "".into()),
@@ -34,11 +33,10 @@ impl Header {
         Some(Self { name, mode: meta.mode, owner: meta.owner, group: meta.group, size, modified, kind, link })
     }
 
-    /// As it stands in the archive.
     pub(super) fn to_block(&self) -> Vec<u8> {
-        let mut block = vec![0; BLOCK];
-        let mut put = |at: usize, room: usize, bytes: &[u8]| {
-            let count = bytes.len().min(room);
+        let mut block = vec![0; BLOCK_SIZE];
+        let mut put = |at: usize, field_len: usize, bytes: &[u8]| {
+            let count = bytes.len().min(field_len);
             block[at..at + count].copy_from_slice(&bytes[..count]);
         };
         let (prefix, name) = self.split_name();
@@ -58,7 +56,7 @@ impl Header {
         block
     }
 
-    /// A name of more than 100 bytes is parted at a slash.
+    /// A name of more than 100 bytes is split at a slash into prefix and name.
     fn split_name(&self) -> (&str, &str) {
         if self.name.len() <= 100 {
             return ("", &self.name);
@@ -68,7 +66,7 @@ impl Header {
         cut.map_or(("", &self.name), |at| (&self.name[..at], &self.name[at + 1..]))
     }
 
-    /// Reads it back; `None` when the sum is wrong or a number is none.
+    /// `None` if the checksum or a numeric field is invalid.
     pub(super) fn from_block(block: &[u8]) -> Option<Self> {
         let text = |at: usize, length: usize| {
             let field = &block[at..at + length];
@@ -109,16 +107,16 @@ mod tests {
     use crate::fs::File;
 
     #[test]
-    fn a_header_survives_the_way_there_and_back() {
-        let mut node = File::of("hello", 0o640);
+    fn a_header_round_trips() {
+        let mut node = File::new("hello", 0o640);
         node.meta.owner = 1000;
         let long = format!("{}/{}/file", "a".repeat(90), "b".repeat(60));
         for name in ["etc/motd", &long] {
-            let header = Header::of(name, &Node::File(node.clone())).unwrap();
+            let header = Header::from_node(name, &Node::File(node.clone())).unwrap();
             let read = Header::from_block(&header.to_block()).unwrap();
             assert_eq!(read, header);
             assert_eq!((read.name.as_str(), read.size, read.mode), (name, 5, 0o640));
         }
-        assert_eq!(Header::from_block(&[b'x'; BLOCK]), None);
+        assert_eq!(Header::from_block(&[b'x'; BLOCK_SIZE]), None);
     }
 }

@@ -1,37 +1,38 @@
-//! PostgreSQL: tables in a data directory, with `initdb` before the first start and recovery after a sudden end.
+//! The simulated PostgreSQL server: tables in a data directory, `initdb` on first start, and crash recovery.
 //!
-//! Models PostgreSQL 18 as its image runs it, with the script that the image starts first; texts were compared with a real one.
-//! **Not modelled.** The files of a real server, replication, `postgresql.conf`, the user `postgres` of the container, connections that
-//! last; of SQL what [`sql`] says.
+//! Models PostgreSQL 18 as its image runs it, including the entrypoint script; messages were compared with a real server.
 //!
-//! Reading order: [`wire`], [`sql`], [`answer`], [`store`], [`initdb`], [`life`].
+//! **Not modelled.** The real file formats, replication, `postgresql.conf`, the container's `postgres` user, persistent
+//! connections. For the limits of SQL see [`sql`].
+//!
+//! Reading order: [`protocol`], [`sql`], [`response`], [`store`], [`initdb`], [`lifecycle`].
 
-mod answer;
 mod initdb;
-mod life;
+mod lifecycle;
+pub(crate) mod protocol;
+mod response;
 pub(crate) mod script;
 pub(crate) mod sql;
 mod store;
 #[cfg(test)]
 pub(crate) mod tests;
-pub(crate) mod wire;
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use self::life::Stage;
+use self::lifecycle::Stage;
+use self::protocol::{PgRequest, PgResponse, Query, QueryResponse, ReplayState};
 use self::sql::catalog::Cluster;
 use self::sql::run::abandon;
 use self::sql::session::Session;
-use self::store::Change;
-use self::wire::{Answer, Answered, Asked, Moment, Query};
-use super::place::Place;
+use self::store::WalRecord;
+use super::context::ServerContext;
 use podlab_engine::SimDuration;
 
-/// The protocol, as requests name it.
+/// The protocol name used in requests.
 pub(crate) const PROTOCOL: &str = "postgresql";
 
-/// Bytes of all tables together. podlab's own limit: it keeps them in memory.
+/// Maximum bytes of all tables together. The limit is podlab's, because it holds them in memory.
 const DATA_MAX: u64 = 128_000_000;
 
 /// The newest release of each version. Source: `versions.json` of the image.
@@ -45,49 +46,47 @@ const RELEASES: [(&str, &str); 7] = [
     ("12", "12.22"),
 ];
 
-/// A PostgreSQL server.
 #[derive(Clone, Debug)]
 pub(crate) struct Postgres {
     stage: Stage,
     /// `PGDATA`
-    folder: String,
-    /// `18`
+    data_dir: String,
+    /// The major version, such as `18`.
     major: String,
     cluster: Cluster,
     settings: BTreeMap<String, String>,
-    /// Whoever comes over the network needs no password.
+    /// Network clients need no password.
     trusts_all: bool,
-    /// Bytes in the log since the last snapshot, and since the beginning.
-    logged: u64,
-    position: u64,
-    /// Exchanges so far.
-    exchanges: u64,
-    /// Microseconds that the last exchange has slept.
-    slept: u64,
-    held: u64,
+    /// WAL bytes since the last snapshot; `wal_position` counts from the creation of the directory.
+    wal_bytes: u64,
+    wal_position: u64,
+    request_count: u64,
+    /// Time that the last request spent in `pg_sleep`.
+    slept_micros: u64,
+    data_bytes: u64,
 }
 
 impl Default for Postgres {
     fn default() -> Self {
         Self {
             stage: Stage::default(),
-            folder: String::new(),
+            data_dir: String::new(),
             major: "18".into(),
             cluster: Cluster::new("postgres", ""),
             settings: BTreeMap::new(),
             trusts_all: false,
-            logged: 0,
-            position: 0,
-            exchanges: 0,
-            slept: 0,
-            held: 0,
+            wal_bytes: 0,
+            wal_position: 0,
+            request_count: 0,
+            slept_micros: 0,
+            data_bytes: 0,
         }
     }
 }
 
 /// The newest release of a version.
 pub(crate) fn release(major: &str) -> &str {
-    RELEASES.iter().find(|(own, _)| *own == major).map_or(major, |(_, release)| release)
+    RELEASES.iter().find(|(known_major, _)| *known_major == major).map_or(major, |(_, release)| release)
 }
 
 impl Postgres {
@@ -102,123 +101,123 @@ impl Postgres {
         )
     }
 
-    /// Why somebody may not come in.
-    fn refusal(&self, asked: &Asked) -> Option<Answered> {
-        let refused = |text: String| Some(Answered { refusal: Some(format!("FATAL:  {text}")), ..Answered::default() });
-        let role = self.cluster.roles.get(&asked.user);
-        if !asked.is_local && !self.trusts_all {
-            let Some(password) = &asked.password else {
-                return Some(Answered { wants_password: true, ..Answered::default() });
+    /// Returns the rejection, or `None` if the client may connect.
+    fn authenticate(&self, request: &PgRequest) -> Option<PgResponse> {
+        let rejected =
+            |text: String| Some(PgResponse { refusal: Some(format!("FATAL:  {text}")), ..PgResponse::default() });
+        let role = self.cluster.roles.get(&request.user);
+        if !request.is_local && !self.trusts_all {
+            let Some(password) = &request.password else {
+                return Some(PgResponse { wants_password: true, ..PgResponse::default() });
             };
             if role.is_none_or(|role| role.password.is_empty() || role.password != *password) {
-                return refused(format!("password authentication failed for user \"{}\"", asked.user));
+                return rejected(format!("password authentication failed for user \"{}\"", request.user));
             }
         }
         if role.is_none() {
-            return refused(format!("role \"{}\" does not exist", asked.user));
+            return rejected(format!("role \"{}\" does not exist", request.user));
         }
-        if !self.cluster.databases.contains_key(&asked.database) {
-            return refused(format!("database \"{}\" does not exist", asked.database));
+        if !self.cluster.databases.contains_key(&request.database) {
+            return rejected(format!("database \"{}\" does not exist", request.database));
         }
         None
     }
 
-    /// Answers all that a client asks; `None` closes the connection without a word.
-    pub(crate) fn exchange(
+    /// Returns the response and its delay. `None` closes the connection without a response.
+    pub(crate) fn handle_request(
         &mut self,
         bytes: &[u8],
         from: Option<IpAddr>,
-        place: &mut Place<'_, '_>,
+        ctx: &mut ServerContext<'_, '_>,
     ) -> Option<(Vec<u8>, SimDuration)> {
-        let mut asked: Asked = serde_json::from_slice(bytes).ok()?;
-        asked.is_local = from.is_none_or(|ip| ip.is_loopback());
-        self.exchanges += 1;
-        let answered = match self.refusal(&asked) {
-            Some(refused) => {
-                if let Some(text) = &refused.refusal {
-                    let pid = place.child_pid();
-                    self.log(pid, text, place);
+        let mut request: PgRequest = serde_json::from_slice(bytes).ok()?;
+        request.is_local = from.is_none_or(|ip| ip.is_loopback());
+        self.request_count += 1;
+        let response = match self.authenticate(&request) {
+            Some(rejected) => {
+                if let Some(text) = &rejected.refusal {
+                    let pid = ctx.allocate_child_pid();
+                    self.log(pid, text, ctx);
                 }
-                refused
+                rejected
             }
-            None => self.attend(asked, place),
+            None => self.execute_and_persist(request, ctx),
         };
-        let slept = SimDuration::from_micros(std::mem::take(&mut self.slept));
-        serde_json::to_vec(&answered).ok().map(|bytes| (bytes, slept))
+        let slept_micros = SimDuration::from_micros(std::mem::take(&mut self.slept_micros));
+        serde_json::to_vec(&response).ok().map(|bytes| (bytes, slept_micros))
     }
 
-    fn attend(&mut self, asked: Asked, place: &mut Place<'_, '_>) -> Answered {
-        let now = place.unix_millis() * 1_000 + i64::try_from(place.now().as_micros() % 1_000).unwrap_or(0);
-        let change = Change { now, dice: self.exchanges, asked };
-        let before = (self.cluster.clone(), self.cluster.changes);
-        let pid = place.child_pid();
-        let (mut answered, complaints) = self.perform(&change, pid);
-        for (text, sql) in complaints {
-            self.log(pid, &text, place);
-            self.log(pid, &format!("STATEMENT:  {}", sql.replace('\n', "\n\t")), place);
+    fn execute_and_persist(&mut self, request: PgRequest, ctx: &mut ServerContext<'_, '_>) -> PgResponse {
+        let now = ctx.unix_millis() * 1_000 + i64::try_from(ctx.now().as_micros() % 1_000).unwrap_or(0);
+        let change = WalRecord { now, dice: self.request_count, asked: request };
+        let before = (self.cluster.clone(), self.cluster.change_count);
+        let pid = ctx.allocate_child_pid();
+        let (mut response, errors) = self.run_queries(&change, pid);
+        for (text, sql) in errors {
+            self.log(pid, &text, ctx);
+            self.log(pid, &format!("STATEMENT:  {}", sql.replace('\n', "\n\t")), ctx);
         }
-        let held = |cluster: &Cluster| cluster.databases.values().map(|base| base.size()).sum::<u64>();
-        if self.cluster.changes != before.1 {
-            self.held = held(&self.cluster);
-            let refusal = match self.held > DATA_MAX {
+        let data_size = |cluster: &Cluster| cluster.databases.values().map(|database| database.size()).sum::<u64>();
+        if self.cluster.change_count != before.1 {
+            self.data_bytes = data_size(&self.cluster);
+            let failure = match self.data_bytes > DATA_MAX {
                 true => Some(("podlab does not model more than 128 MB of data".to_owned(), "")),
-                false => self.log_change(&change, place).err().map(|error| {
+                false => self.append_to_wal(&change, ctx).err().map(|error| {
                     (format!("could not extend file \"base/5/16384\": {error}"), "\nHINT:  Check free disk space.")
                 }),
             };
-            if let Some((text, hint)) = refusal {
-                // What cannot be written down has not happened.
+            if let Some((text, hint)) = failure {
+                // A change that cannot be persisted is rolled back.
                 self.cluster = before.0;
-                self.held = held(&self.cluster);
-                self.log(pid, &format!("ERROR:  {text}"), place);
+                self.data_bytes = data_size(&self.cluster);
+                self.log(pid, &format!("ERROR:  {text}"), ctx);
                 let error = Some(format!("ERROR:  {text}{hint}"));
-                answered.answers = vec![Answer { error, ..Answer::default() }];
+                response.answers = vec![QueryResponse { error, ..QueryResponse::default() }];
             }
         }
-        answered
+        response
     }
 
-    /// Runs the questions of an exchange; says what goes into the log of the server: complaints, each with its statement.
-    fn perform(&mut self, change: &Change, pid: u32) -> (Answered, Vec<(String, String)>) {
+    /// Also returns the (error, statement) pairs for the server log.
+    fn run_queries(&mut self, change: &WalRecord, pid: u32) -> (PgResponse, Vec<(String, String)>) {
         let version = self.version();
         let mut settings = self.settings.clone();
         settings.insert("pid".into(), pid.to_string());
-        let moment = Moment { now: change.now, dice: change.dice };
+        let moment = ReplayState { now: change.now, dice: change.dice };
         let mut session = Session::new(&mut self.cluster, &change.asked, moment, version, settings);
-        let (mut answered, mut complaints, mut transaction) = (Answered::default(), Vec::new(), None);
+        let (mut response, mut errors, mut transaction) = (PgResponse::default(), Vec::new(), None);
         for (at, query) in change.asked.queries.iter().enumerate() {
-            let known = change.asked.moments.get(at);
-            if let Some(Moment { now, dice }) = known {
-                (session.now, session.dice) = (*now, *dice);
+            let replayed = change.asked.moments.get(at);
+            if let Some(ReplayState { now, dice }) = replayed {
+                (session.now, session.rng_state) = (*now, *dice);
             } else if at > 0 && at == change.asked.moments.len() {
-                session.dice = change.dice;
+                session.rng_state = change.dice;
             }
-            if transaction.is_none() && known.is_none() {
+            if transaction.is_none() && replayed.is_none() {
                 session.now = change.now;
             }
-            let moment = Moment { now: session.now, dice: session.dice };
-            let answer = Answer { moment, ..answer::answer(query, &mut session, &mut transaction) };
-            if known.is_some() {
-                session.slept = 0;
+            let moment = ReplayState { now: session.now, dice: session.rng_state };
+            let answer = QueryResponse { moment, ..response::run_query(query, &mut session, &mut transaction) };
+            if replayed.is_some() {
+                session.slept_micros = 0;
             } else if let (Some(error), Query::Sql(sql)) = (&answer.error, query) {
-                let place = answer.position.map(|at| format!(" at character {at}")).unwrap_or_default();
-                complaints.push((error.lines().next().unwrap_or_default().to_owned() + &place, sql.clone()));
+                let location = answer.position.map(|at| format!(" at character {at}")).unwrap_or_default();
+                errors.push((error.lines().next().unwrap_or_default().to_owned() + &location, sql.clone()));
             }
-            let is_over = answer.error.is_some() && known.is_none() && change.asked.stops;
-            answered.answers.push(answer);
-            if is_over {
+            let should_stop = answer.error.is_some() && replayed.is_none() && change.asked.stops;
+            response.answers.push(answer);
+            if should_stop {
                 break;
             }
         }
-        self.slept = session.slept;
+        self.slept_micros = session.slept_micros;
         if let Some(transaction) = transaction {
             abandon(transaction, &mut self.cluster);
         }
-        (answered, complaints)
+        (response, errors)
     }
 
-    /// Bytes that its data takes.
-    pub(crate) fn held(&self) -> u64 {
-        self.held
+    pub(crate) fn memory_bytes(&self) -> u64 {
+        self.data_bytes
     }
 }

@@ -1,120 +1,120 @@
-//! The data directory: a snapshot of all tables, the log of what has changed since then, and the small files that people look at.
+//! The data directory: a snapshot of all tables, the write-ahead log (WAL), and the small files that users inspect.
 //!
-//! The log (`pg_wal`) holds each exchange that has changed something, with its instant. Statements come to the same when they are run
-//! again, so what a killed server had in memory is there again after the log has been run through.
+//! The WAL (`pg_wal`) records every request that changed something, with its time. Statements are deterministic, so replaying
+//! the WAL restores the state of a killed server.
 
 use serde::{Deserialize, Serialize};
 
 use super::Postgres;
-use super::sql::catalog::{Cluster, Saved};
-use super::wire::Asked;
-use crate::data::place::Place;
+use super::protocol::PgRequest;
+use super::sql::catalog::{Cluster, SavedCluster};
+use crate::data::context::ServerContext;
 use crate::fs::Errno;
 
-const DATA: &str = "base/podlab.json";
-const CONTROL: &str = "global/pg_control";
-const LOG: &str = "pg_wal/podlab.log";
+const SNAPSHOT_FILE: &str = "base/podlab.json";
+const CONTROL_FILE: &str = "global/pg_control";
+const WAL_FILE: &str = "pg_wal/podlab.log";
 
-/// Room that a new directory takes beside the data: three databases, and the first piece of the log. Source: `du` of 18.
-const OWN_SIZES: [(&str, u64); 2] = [("base/1/1255", 23 << 20), ("pg_wal/000000010000000000000001", 16 << 20)];
+/// Disk space of a new directory apart from the data: three databases and the first WAL segment. Source: `du` on version 18.
+const PLACEHOLDER_FILES: [(&str, u64); 2] = [("base/1/1255", 23 << 20), ("pg_wal/000000010000000000000001", 16 << 20)];
 
-/// From this length on the log goes into the snapshot. podlab's own number.
-const LOG_MAX: u64 = 1 << 20;
+/// A longer WAL triggers a checkpoint. The value is podlab's own.
+const WAL_MAX_BYTES: u64 = 1 << 20;
 
-/// Whether the server has ended as it should. Times in milliseconds since 1970.
+/// Records whether the last shutdown was clean. `at` is in Unix milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Control {
+pub(super) struct ControlFile {
     pub(super) is_clean: bool,
     pub(super) at: i64,
-    /// How far the log has come since the beginning.
+    /// Total WAL bytes written.
     pub(super) position: u64,
 }
 
-/// One exchange that has changed something.
+/// A request that changed something. `dice` is its random seed.
 #[derive(Serialize, Deserialize)]
-pub(super) struct Change {
+pub(super) struct WalRecord {
     /// Microseconds since 1970.
     pub(super) now: i64,
     pub(super) dice: u64,
-    pub(super) asked: Asked,
+    pub(super) asked: PgRequest,
 }
 
 impl Postgres {
-    fn file(&self, name: &str) -> String {
-        format!("{}/{name}", self.folder.trim_end_matches('/'))
+    fn file_path(&self, name: &str) -> String {
+        format!("{}/{name}", self.data_dir.trim_end_matches('/'))
     }
 
-    fn put(&self, name: &str, text: Vec<u8>, place: &mut Place<'_, '_>) -> Result<(), Errno> {
-        place.replace(&self.file(name), &self.file("podlab.tmp"), text)
+    fn write_file(&self, name: &str, text: Vec<u8>, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+        ctx.replace_file(&self.file_path(name), &self.file_path("podlab.tmp"), text)
     }
 
-    /// The version that the directory was made by, if there is data in it.
-    pub(super) fn made_by(&self, place: &mut Place<'_, '_>) -> Option<String> {
-        let text = place.read(&self.file("PG_VERSION")).ok()?;
+    /// The content of `PG_VERSION`; `None` if the directory is not initialized.
+    pub(super) fn data_dir_version(&self, ctx: &mut ServerContext<'_, '_>) -> Option<String> {
+        let text = ctx.read(&self.file_path("PG_VERSION")).ok()?;
         Some(String::from_utf8_lossy(&text).trim().to_owned())
     }
 
-    /// Makes a data directory with what the server holds.
-    pub(super) fn create(&mut self, place: &mut Place<'_, '_>) -> Result<(), Errno> {
+    /// Populates the data directory from the in-memory state.
+    pub(super) fn create(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
         for folder in ["base", "base/1", "global", "pg_wal", "pg_stat", "pg_tblspc", "pg_xact"] {
-            place.make_directory(&self.file(folder), 0o700)?;
+            ctx.make_directory(&self.file_path(folder), 0o700)?;
         }
-        for (name, size) in OWN_SIZES {
-            place.fill(&self.file(name), size)?;
+        for (name, size) in PLACEHOLDER_FILES {
+            ctx.allocate_file(&self.file_path(name), size)?;
         }
-        let trusts = if self.trusts_all { "trust" } else { "scram-sha-256" };
-        let doors = format!(
-            "local   all             all                                     trust\nhost    all             all             127.0.0.1/32            trust\n\nhost all all all {trusts}\n"
+        let auth_method = if self.trusts_all { "trust" } else { "scram-sha-256" };
+        let hba_conf = format!(
+            "local   all             all                                     trust\nhost    all             all             127.0.0.1/32            trust\n\nhost all all all {auth_method}\n"
         );
         let settings = "listen_addresses = '*'\nmax_connections = 100\nshared_buffers = 128MB\n";
-        self.put("pg_hba.conf", doors.into_bytes(), place)?;
-        self.put("postgresql.conf", settings.into(), place)?;
-        self.checkpoint(true, place)?;
-        self.put("PG_VERSION", format!("{}\n", self.major).into_bytes(), place)
+        self.write_file("pg_hba.conf", hba_conf.into_bytes(), ctx)?;
+        self.write_file("postgresql.conf", settings.into(), ctx)?;
+        self.checkpoint(true, ctx)?;
+        self.write_file("PG_VERSION", format!("{}\n", self.major).into_bytes(), ctx)
     }
 
-    /// Puts all data into the snapshot and empties the log.
-    pub(super) fn checkpoint(&mut self, is_clean: bool, place: &mut Place<'_, '_>) -> Result<(), Errno> {
-        let text = serde_json::to_vec(&Saved::of(&self.cluster)).map_err(|_| Errno::Invalid)?;
-        self.put(DATA, text, place)?;
-        self.put(LOG, Vec::new(), place)?;
-        self.logged = 0;
-        self.note_control(is_clean, place)
+    /// Writes a snapshot and truncates the WAL.
+    pub(super) fn checkpoint(&mut self, is_clean: bool, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+        let text = serde_json::to_vec(&SavedCluster::from_cluster(&self.cluster)).map_err(|_| Errno::Invalid)?;
+        self.write_file(SNAPSHOT_FILE, text, ctx)?;
+        self.write_file(WAL_FILE, Vec::new(), ctx)?;
+        self.wal_bytes = 0;
+        self.write_control_file(is_clean, ctx)
     }
 
-    /// Writes down whether the server runs or has ended.
-    pub(super) fn note_control(&mut self, is_clean: bool, place: &mut Place<'_, '_>) -> Result<(), Errno> {
-        let control = Control { is_clean, at: place.unix_millis(), position: self.position };
-        self.put(CONTROL, serde_json::to_vec(&control).map_err(|_| Errno::Invalid)?, place)
+    pub(super) fn write_control_file(&mut self, is_clean: bool, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
+        let control = ControlFile { is_clean, at: ctx.unix_millis(), position: self.wal_position };
+        self.write_file(CONTROL_FILE, serde_json::to_vec(&control).map_err(|_| Errno::Invalid)?, ctx)
     }
 
-    /// Writes a change into the log.
-    pub(super) fn log_change(&mut self, change: &Change, place: &mut Place<'_, '_>) -> Result<(), Errno> {
+    pub(super) fn append_to_wal(&mut self, change: &WalRecord, ctx: &mut ServerContext<'_, '_>) -> Result<(), Errno> {
         let mut line = serde_json::to_vec(change).map_err(|_| Errno::Invalid)?;
         line.push(b'\n');
-        place.append(&self.file(LOG), &line)?;
-        self.logged += line.len() as u64;
-        self.position += line.len() as u64;
-        if self.logged > LOG_MAX { self.checkpoint(false, place) } else { Ok(()) }
+        ctx.append(&self.file_path(WAL_FILE), &line)?;
+        self.wal_bytes += line.len() as u64;
+        self.wal_position += line.len() as u64;
+        if self.wal_bytes > WAL_MAX_BYTES { self.checkpoint(false, ctx) } else { Ok(()) }
     }
 
-    /// Reads the directory: what was in the snapshot, how the server has ended, and what happened since.
-    pub(super) fn load(&mut self, place: &mut Place<'_, '_>) -> Result<(Control, Vec<Change>), String> {
+    /// Restores the snapshot. Returns the control file and the WAL records to replay.
+    pub(super) fn load(&mut self, ctx: &mut ServerContext<'_, '_>) -> Result<(ControlFile, Vec<WalRecord>), String> {
         let mut read = |name: &str| {
-            place.read(&self.file(name)).map_err(|error| format!("could not open file \"{name}\": {error}"))
+            ctx.read(&self.file_path(name)).map_err(|error| format!("could not open file \"{name}\": {error}"))
         };
         let unreadable =
             |name: &str| format!("podlab cannot read \"{name}\": it reads only what its own servers have written");
-        let saved: Saved = serde_json::from_slice(&read(DATA)?).map_err(|_| unreadable(DATA))?;
-        let control: Control = serde_json::from_slice(&read(CONTROL)?).map_err(|_| unreadable(CONTROL))?;
-        let log = read(LOG)?;
+        let saved: SavedCluster =
+            serde_json::from_slice(&read(SNAPSHOT_FILE)?).map_err(|_| unreadable(SNAPSHOT_FILE))?;
+        let control: ControlFile =
+            serde_json::from_slice(&read(CONTROL_FILE)?).map_err(|_| unreadable(CONTROL_FILE))?;
+        let log = read(WAL_FILE)?;
         // The last line may have been cut off.
-        let changes: Vec<Change> =
+        let changes: Vec<WalRecord> =
             log.split(|byte| *byte == b'\n').map_while(|line| serde_json::from_slice(line).ok()).collect();
-        let doors = read("pg_hba.conf")?;
-        self.trusts_all = String::from_utf8_lossy(&doors).lines().any(|line| line == "host all all all trust");
-        let cluster: Cluster = saved.restored();
-        (self.cluster, self.logged, self.position) = (cluster, log.len() as u64, control.position);
+        let hba_conf = read("pg_hba.conf")?;
+        self.trusts_all = String::from_utf8_lossy(&hba_conf).lines().any(|line| line == "host all all all trust");
+        let cluster: Cluster = saved.into_cluster();
+        (self.cluster, self.wal_bytes, self.wal_position) = (cluster, log.len() as u64, control.position);
         Ok((control, changes))
     }
 }

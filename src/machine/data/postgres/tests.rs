@@ -1,4 +1,4 @@
-//! PostgreSQL in its container: its answers beside those of a real one, and what a volume keeps.
+//! Tests of PostgreSQL in a container: output against a recording of a real server, and persistence on volumes.
 
 use crate::data::redis::tests::volume;
 use crate::runtime::tests::Bench;
@@ -16,44 +16,44 @@ fn a_real_postgresql_answers_the_same() {
     let mut bench = Bench::new();
     let id = bench.start(postgres("postgres:18", Vec::new(), &[SECRET]));
     bench.seconds(3);
-    let (mut heard, recording) = (String::new(), include_str!("recording.txt"));
+    let (mut transcript, recording) = (String::new(), include_str!("recording.txt"));
     for line in recording.lines().filter_map(|line| line.strip_prefix("> ")) {
-        let said = bench.run(id, &["psql", "-U", "postgres", "-c", line]);
-        heard += &format!("> {line}\n{}", said.strip_suffix("[exit 1]\n").unwrap_or(&said));
+        let output = bench.run(id, &["psql", "-U", "postgres", "-c", line]);
+        transcript += &format!("> {line}\n{}", output.strip_suffix("[exit 1]\n").unwrap_or(&output));
     }
-    assert_eq!(heard, recording);
+    assert_eq!(transcript, recording);
 }
 
 #[test]
-fn no_statement_is_misread_or_too_much() {
+fn tricky_and_oversized_statements_are_handled() {
     let mut bench = Bench::new();
     let id = bench.start(postgres("postgres:18", Vec::new(), &[SECRET]));
     bench.seconds(3);
-    let mut ask = |sql: &str| bench.run(id, &["psql", "-U", "postgres", "-tAc", sql]);
-    // Only calls count over rows, not words that look like them, nor those of a query inside.
-    assert_eq!(ask("select 'count(' from generate_series(1, 2)"), "count(\ncount(\n");
-    assert_eq!(ask("select n + (select count(*) from pg_database) * 0 from generate_series(1, 2) as n"), "1\n2\n");
-    assert_eq!(ask("select coalesce(sum(n), 0) from generate_series(1, 2) as n"), "3\n");
-    let deep = ask(&format!("select 1{}", "+1".repeat(8_000)));
+    let mut query = |sql: &str| bench.run(id, &["psql", "-U", "postgres", "-tAc", sql]);
+    // A string that looks like an aggregate call, or an aggregate in a subquery, does not make the query aggregate.
+    assert_eq!(query("select 'count(' from generate_series(1, 2)"), "count(\ncount(\n");
+    assert_eq!(query("select n + (select count(*) from pg_database) * 0 from generate_series(1, 2) as n"), "1\n2\n");
+    assert_eq!(query("select coalesce(sum(n), 0) from generate_series(1, 2) as n"), "3\n");
+    let deep = query(&format!("select 1{}", "+1".repeat(8_000)));
     assert!(deep.starts_with("ERROR:  stack depth limit exceeded\n"), "{deep}");
-    let foreign = ask("select 1,\r\n2,\r\n'é'\r\n)");
+    let foreign = query("select 1,\r\n2,\r\n'é'\r\n)");
     assert!(foreign.starts_with("ERROR:  syntax error at or near \")\"\n"), "{foreign}");
 }
 
 #[test]
-fn an_open_transaction_is_the_same_whenever_one_looks() {
+fn an_open_transaction_replays_deterministically() {
     let mut bench = Bench::new();
     let id = bench.start(postgres("postgres:18", Vec::new(), &[SECRET]));
     bench.seconds(3);
-    let began_at = bench.now;
-    // Each line with a backslash ends an exchange with the server.
+    let started_at = bench.now;
+    // Each meta-command ends a request to the server.
     let script = "create table v (id uuid); begin; select pg_sleep(2); insert into v select gen_random_uuid();\n\\echo -\n\
                   select * from v;\n\\echo -\ncommit;\n\\echo -\nselect * from v;\n";
-    let said = bench.run(id, &["sh", "-c", &format!("printf '{script}' | psql -U postgres -qtA")]);
-    let shown: Vec<&str> = said.lines().filter(|line| line.len() == 36).collect();
-    assert_eq!(shown.len(), 2, "{said}");
-    assert_eq!(shown[0], shown[1]);
-    assert!(bench.now.since(began_at).as_secs() < 3, "it sleeps once");
+    let output = bench.run(id, &["sh", "-c", &format!("printf '{script}' | psql -U postgres -qtA")]);
+    let uuids: Vec<&str> = output.lines().filter(|line| line.len() == 36).collect();
+    assert_eq!(uuids.len(), 2, "{output}");
+    assert_eq!(uuids[0], uuids[1]);
+    assert!(bench.now.since(started_at).as_secs() < 3, "it sleeps once");
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_killed_server_runs_through_its_log_and_has_lost_nothing() {
     let before = bench.run(first, &select);
     bench.signal(first, Signal::Kill);
     bench.seconds(1);
-    // A password is needed only where there is nothing yet.
+    // A password is required only for an uninitialized directory.
     let second = bench.start(postgres("postgres:17", mounts.clone(), &[]));
     bench.seconds(1);
     assert_eq!(bench.run(second, &select), before);

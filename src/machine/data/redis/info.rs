@@ -1,15 +1,15 @@
-//! `INFO`: what a server says about itself. Only what podlab knows is said; the fields that are left out are many.
+//! The Redis `INFO` command. The many fields that podlab does not model are omitted.
 
 use std::fmt::Write;
 
 use super::{Redis, VERSION};
-use crate::data::place::{Place, unix_millis};
+use crate::data::context::{ServerContext, unix_millis};
 
-/// In this order.
+/// In output order.
 const SECTIONS: [&str; 7] = ["server", "clients", "memory", "persistence", "stats", "replication", "keyspace"];
 
-/// Bytes as people read them. Source: `bytesToHuman` in `util.c`.
-fn human(bytes: u64) -> String {
+/// Source: `bytesToHuman` in `util.c`.
+fn bytes_to_human(bytes: u64) -> String {
     let units = [(1 << 30, "G"), (1 << 20, "M"), (1 << 10, "K")];
     let Some((size, unit)) = units.into_iter().find(|(size, _)| bytes >= *size) else { return format!("{bytes}B") };
     let hundredths = (bytes * 100 + size / 2) / size;
@@ -17,8 +17,8 @@ fn human(bytes: u64) -> String {
 }
 
 impl Redis {
-    /// The sections with these names; the usual ones when none is named.
-    pub(super) fn info(&self, names: &[String], place: &Place<'_, '_>) -> String {
+    /// Renders the named sections, or all if `names` is empty.
+    pub(super) fn info(&self, names: &[String], ctx: &ServerContext<'_, '_>) -> String {
         let is_wanted = |name: &str| {
             names.is_empty()
                 || names.iter().any(|own| own == name || ["all", "default", "everything"].contains(&own.as_str()))
@@ -30,24 +30,24 @@ impl Redis {
             }
             let title = name[..1].to_uppercase() + &name[1..];
             text += &format!("# {title}\r\n");
-            for (field, value) in self.fields(name, place) {
+            for (field, value) in self.fields(name, ctx) {
                 write!(text, "{field}:{value}\r\n").unwrap_or_default();
             }
         }
         text
     }
 
-    fn fields(&self, section: &str, place: &Place<'_, '_>) -> Vec<(String, String)> {
+    fn fields(&self, section: &str, ctx: &ServerContext<'_, '_>) -> Vec<(String, String)> {
         let field = |name: &str, value: &dyn ToString| (name.to_owned(), value.to_string());
         let used = self.used_memory();
         match section {
             "server" => {
-                let seconds = place.now().since(place.began_at()).as_secs();
+                let seconds = ctx.now().since(ctx.started_at()).as_secs();
                 vec![
                     field("redis_version", &VERSION),
                     field("redis_mode", &"standalone"),
                     field("arch_bits", &64),
-                    field("process_id", &place.pid()),
+                    field("process_id", &ctx.pid()),
                     field("tcp_port", &self.settings.text("port")),
                     field("uptime_in_seconds", &seconds),
                     field("uptime_in_days", &(seconds / 86_400)),
@@ -63,56 +63,60 @@ impl Redis {
                 ]
             }
             "memory" => {
-                let most = self.settings.number("maxmemory");
+                let limit = self.settings.number("maxmemory");
                 vec![
                     field("used_memory", &used),
-                    field("used_memory_human", &human(used)),
-                    field("used_memory_dataset", &self.held()),
-                    field("maxmemory", &most),
-                    field("maxmemory_human", &human(most)),
+                    field("used_memory_human", &bytes_to_human(used)),
+                    field("used_memory_dataset", &self.memory_bytes()),
+                    field("maxmemory", &limit),
+                    field("maxmemory_human", &bytes_to_human(limit)),
                     field("maxmemory_policy", &self.settings.text("maxmemory-policy")),
                 ]
             }
             "persistence" => {
                 let status = if self.saving.has_failed { "err" } else { "ok" };
-                let written = if self.journal.failure.is_some() { "err" } else { "ok" };
+                let aof_status = if self.aof.write_error.is_some() { "err" } else { "ok" };
                 vec![
                     field("loading", &0),
-                    field("rdb_changes_since_last_save", &self.changes().saturating_sub(self.saving.changes)),
+                    field(
+                        "rdb_changes_since_last_save",
+                        &self.changes().saturating_sub(self.saving.changes_at_last_save),
+                    ),
                     field("rdb_bgsave_in_progress", &u8::from(self.is_saving())),
-                    field("rdb_last_save_time", &(unix_millis(self.saving.at) / 1_000)),
+                    field("rdb_last_save_time", &(unix_millis(self.saving.last_save_at) / 1_000)),
                     field("rdb_last_bgsave_status", &status),
                     field("rdb_saves", &self.saving.saves),
-                    field("aof_enabled", &u8::from(self.is_journal_open())),
-                    field("aof_last_write_status", &written),
+                    field("aof_enabled", &u8::from(self.is_aof_enabled())),
+                    field("aof_last_write_status", &aof_status),
                 ]
             }
             "stats" => {
-                let counted = &self.counted;
+                let stats = &self.stats;
                 vec![
-                    field("total_connections_received", &counted.connections),
-                    field("total_commands_processed", &counted.commands),
-                    field("expired_keys", &counted.expired),
-                    field("evicted_keys", &counted.evicted),
-                    field("keyspace_hits", &counted.hits),
-                    field("keyspace_misses", &counted.misses),
-                    field("total_error_replies", &counted.errors),
+                    field("total_connections_received", &stats.connections),
+                    field("total_commands_processed", &stats.commands),
+                    field("expired_keys", &stats.expired),
+                    field("evicted_keys", &stats.evicted),
+                    field("keyspace_hits", &stats.hits),
+                    field("keyspace_misses", &stats.misses),
+                    field("total_error_replies", &stats.errors),
                 ]
             }
             "replication" => vec![field("role", &"master"), field("connected_slaves", &0)],
-            "keyspace" => self.keyspace(place.unix_millis()),
+            "keyspace" => self.keyspace(ctx.unix_millis()),
             _ => Vec::new(),
         }
     }
 
     fn keyspace(&self, now: i64) -> Vec<(String, String)> {
-        let full = self.databases.iter().filter(|(_, base)| base.len() > 0);
-        full.map(|(index, base)| {
-            let left = base.iter().filter_map(|(_, entry)| Some(i128::from(entry.expires_at?) - i128::from(now)));
-            let (count, sum) = left.fold((0, 0), |(count, sum), left| (count + 1, sum + left));
-            let mean = sum.checked_div(count).unwrap_or(0);
-            (format!("db{index}"), format!("keys={},expires={count},avg_ttl={mean},subexpiry=0", base.len()))
-        })
-        .collect()
+        let non_empty = self.databases.iter().filter(|(_, db)| db.len() > 0);
+        non_empty
+            .map(|(index, db)| {
+                let left = db.iter().filter_map(|(_, entry)| Some(i128::from(entry.expires_at?) - i128::from(now)));
+                let (count, sum) = left.fold((0, 0), |(count, sum), left| (count + 1, sum + left));
+                let mean = sum.checked_div(count).unwrap_or(0);
+                (format!("db{index}"), format!("keys={},expires={count},avg_ttl={mean},subexpiry=0", db.len()))
+            })
+            .collect()
     }
 }

@@ -1,20 +1,20 @@
-//! Commands for lists.
+//! Redis list commands.
 
 use std::sync::Arc;
 
-use super::call::{Answer, Call, position, range};
-use super::fault::{Fault, NO_SUCH_KEY, SYNTAX};
-use super::keys::wanted;
+use super::call::{Call, CommandResult, resolve_index, resolve_range};
+use super::error::{NO_SUCH_KEY, RedisError, SYNTAX};
+use super::keys::optional_count;
 use super::resp::{Reply, Text};
 use super::value::List;
 
-/// `LPUSH`, `RPUSH`, and with an X only onto a list that is there.
-pub(super) fn push(call: &mut Call<'_>) -> Answer {
-    if call.name.ends_with('x') && call.base.read::<List>(call.key())?.is_empty() {
+/// `LPUSH`, `RPUSH`, `LPUSHX`, `RPUSHX`.
+pub(super) fn push(call: &mut Call<'_>) -> CommandResult {
+    if call.name.ends_with('x') && call.db.read::<List>(call.key())?.is_empty() {
         return Ok(Reply::Integer(0));
     }
-    let (is_left, texts) = (call.name.starts_with('l'), call.rest(2));
-    call.base.change(call.key(), |list: &mut List| {
+    let (is_left, texts) = (call.name.starts_with('l'), call.args_from(2));
+    call.db.modify(call.key(), |list: &mut List| {
         for text in texts {
             if is_left { list.push_front(Arc::clone(text)) } else { list.push_back(Arc::clone(text)) }
         }
@@ -23,38 +23,38 @@ pub(super) fn push(call: &mut Call<'_>) -> Answer {
 }
 
 /// `LPOP`, `RPOP`.
-pub(super) fn pop(call: &mut Call<'_>) -> Answer {
-    if call.words.len() > 3 {
-        return Err(Fault(format!("ERR wrong number of arguments for '{}' command", call.name)));
+pub(super) fn pop(call: &mut Call<'_>) -> CommandResult {
+    if call.args.len() > 3 {
+        return Err(RedisError(format!("ERR wrong number of arguments for '{}' command", call.name)));
     }
-    let count = wanted(call, 2)?;
-    if call.base.read::<List>(call.key())?.is_empty() {
+    let count = optional_count(call, 2)?;
+    if call.db.read::<List>(call.key())?.is_empty() {
         return Ok(Reply::Nil);
     }
     let is_left = call.name == "lpop";
-    let taken = call.base.change(call.key(), |list: &mut List| {
+    let taken = call.db.modify(call.key(), |list: &mut List| {
         let take = |_| if is_left { list.pop_front() } else { list.pop_back() };
         let taken: Vec<Text> = (0..count.unwrap_or(1)).map_while(take).collect();
         (taken.len(), taken)
     })?;
-    Ok(if count.is_some() { Reply::list(taken) } else { Reply::maybe(taken.into_iter().next()) })
+    Ok(if count.is_some() { Reply::list(taken) } else { Reply::text_or_nil(taken.into_iter().next()) })
 }
 
-/// `BLPOP`, `BRPOP`, as far as something is there.
-pub(super) fn pop_first(call: &mut Call<'_>) -> Answer {
-    let (keys, is_left) = (&call.words[1..call.words.len() - 1], call.name == "blpop");
-    let timeout = call.float(call.words.len() - 1);
-    match timeout.map_err(|_| Fault::from("ERR timeout is not a float or out of range"))? {
+/// `BLPOP`, `BRPOP`. Replies nil at once if all lists are empty; the client does the waiting.
+pub(super) fn blocking_pop(call: &mut Call<'_>) -> CommandResult {
+    let (keys, is_left) = (&call.args[1..call.args.len() - 1], call.name == "blpop");
+    let timeout = call.float(call.args.len() - 1);
+    match timeout.map_err(|_| RedisError::from("ERR timeout is not a float or out of range"))? {
         ..0.0 => return Err("ERR timeout is negative".into()),
         // In milliseconds it has to fit into 64 bits.
         9.2e15.. => return Err("ERR timeout is out of range".into()),
         _ => {}
     }
     for key in keys {
-        if call.base.read::<List>(key)?.is_empty() {
+        if call.db.read::<List>(key)?.is_empty() {
             continue;
         }
-        let taken = call.base.change(key, |list: &mut List| {
+        let taken = call.db.modify(key, |list: &mut List| {
             (1, if is_left { list.pop_front() } else { list.pop_back() }.unwrap_or_default())
         })?;
         return Ok(Reply::list([Arc::clone(key), taken]));
@@ -62,102 +62,102 @@ pub(super) fn pop_first(call: &mut Call<'_>) -> Answer {
     Ok(Reply::Nil)
 }
 
-pub(super) fn len(call: &mut Call<'_>) -> Answer {
-    Ok(Reply::count(call.base.read::<List>(call.key())?.len()))
+pub(super) fn len(call: &mut Call<'_>) -> CommandResult {
+    Ok(Reply::count(call.db.read::<List>(call.key())?.len()))
 }
 
-pub(super) fn lrange(call: &mut Call<'_>) -> Answer {
+pub(super) fn lrange(call: &mut Call<'_>) -> CommandResult {
     let (from, to) = (call.number(2)?, call.number(3)?);
-    let list = call.base.read::<List>(call.key())?;
-    Ok(Reply::list(list.range(range(from, to, list.len())).cloned()))
+    let list = call.db.read::<List>(call.key())?;
+    Ok(Reply::list(list.range(resolve_range(from, to, list.len())).cloned()))
 }
 
-pub(super) fn index(call: &mut Call<'_>) -> Answer {
+pub(super) fn index(call: &mut Call<'_>) -> CommandResult {
     let at = call.number(2)?;
-    let list = call.base.read::<List>(call.key())?;
-    Ok(Reply::maybe(position(at, list.len()).and_then(|at| list.get(at).cloned())))
+    let list = call.db.read::<List>(call.key())?;
+    Ok(Reply::text_or_nil(resolve_index(at, list.len()).and_then(|at| list.get(at).cloned())))
 }
 
-pub(super) fn set(call: &mut Call<'_>) -> Answer {
-    let length = call.base.read::<List>(call.key())?.len();
+pub(super) fn set(call: &mut Call<'_>) -> CommandResult {
+    let length = call.db.read::<List>(call.key())?.len();
     if length == 0 {
         return Err(NO_SUCH_KEY.into());
     }
-    let at = position(call.number(2)?, length).ok_or(Fault::from("ERR index out of range"))?;
-    let text = Arc::clone(&call.words[3]);
-    call.base.change(call.key(), |list: &mut List| {
+    let at = resolve_index(call.number(2)?, length).ok_or(RedisError::from("ERR index out of range"))?;
+    let text = Arc::clone(&call.args[3]);
+    call.db.modify(call.key(), |list: &mut List| {
         list[at] = text;
         (1, Reply::Status("OK"))
     })
 }
 
-pub(super) fn rem(call: &mut Call<'_>) -> Answer {
-    let (count, text) = (call.number(2)?, &call.words[3]);
-    let most = if count == 0 { usize::MAX } else { usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX) };
-    call.base.change(call.key(), |list: &mut List| {
-        let mut places: Vec<usize> = (0..list.len()).filter(|at| list[*at] == *text).collect();
+pub(super) fn rem(call: &mut Call<'_>) -> CommandResult {
+    let (count, text) = (call.number(2)?, &call.args[3]);
+    let limit = if count == 0 { usize::MAX } else { usize::try_from(count.unsigned_abs()).unwrap_or(usize::MAX) };
+    call.db.modify(call.key(), |list: &mut List| {
+        let mut positions: Vec<usize> = (0..list.len()).filter(|at| list[*at] == *text).collect();
         if count < 0 {
-            places.reverse();
+            positions.reverse();
         }
-        places.truncate(most);
-        places.sort_unstable();
-        let (mut at, mut ahead) = (0, places.iter().peekable());
+        positions.truncate(limit);
+        positions.sort_unstable();
+        let (mut at, mut ahead) = (0, positions.iter().peekable());
         list.retain(|_| {
-            let is_meant = ahead.next_if_eq(&&at).is_some();
+            let is_removed = ahead.next_if_eq(&&at).is_some();
             at += 1;
-            !is_meant
+            !is_removed
         });
-        (places.len(), Reply::count(places.len()))
+        (positions.len(), Reply::count(positions.len()))
     })
 }
 
-pub(super) fn trim(call: &mut Call<'_>) -> Answer {
+pub(super) fn trim(call: &mut Call<'_>) -> CommandResult {
     let (from, to) = (call.number(2)?, call.number(3)?);
-    call.base.change(call.key(), |list: &mut List| {
-        let (kept, before) = (range(from, to, list.len()), list.len());
+    call.db.modify(call.key(), |list: &mut List| {
+        let (kept, before) = (resolve_range(from, to, list.len()), list.len());
         list.truncate(kept.end);
         list.drain(..kept.start.min(kept.end));
         (before - list.len(), Reply::Status("OK"))
     })
 }
 
-pub(super) fn insert(call: &mut Call<'_>) -> Answer {
+pub(super) fn insert(call: &mut Call<'_>) -> CommandResult {
     let offset = match call.option(2).as_str() {
         "before" => 0,
         "after" => 1,
         _ => return Err(SYNTAX.into()),
     };
-    let list = call.base.read::<List>(call.key())?;
+    let list = call.db.read::<List>(call.key())?;
     if list.is_empty() {
         return Ok(Reply::Integer(0));
     }
-    let Some(at) = list.iter().position(|text| *text == call.words[3]) else { return Ok(Reply::Integer(-1)) };
+    let Some(at) = list.iter().position(|text| *text == call.args[3]) else { return Ok(Reply::Integer(-1)) };
     drop(list);
-    let text = Arc::clone(&call.words[4]);
-    call.base.change(call.key(), |list: &mut List| {
+    let text = Arc::clone(&call.args[4]);
+    call.db.modify(call.key(), |list: &mut List| {
         list.insert(at + offset, text);
         (1, Reply::count(list.len()))
     })
 }
 
 /// `RPOPLPUSH`, `LMOVE`.
-pub(super) fn shift(call: &mut Call<'_>) -> Answer {
+pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     let side = |index| match call.option(index).as_str() {
         "left" => Ok(true),
         "right" => Ok(false),
-        _ => Err(Fault::from(SYNTAX)),
+        _ => Err(RedisError::from(SYNTAX)),
     };
     let (from_left, to_left) = if call.name == "lmove" { (side(3)?, side(4)?) } else { (false, true) };
-    let (from, to) = (call.key(), &call.words[2]);
-    if call.base.read::<List>(from)?.is_empty() {
+    let (from, to) = (call.key(), &call.args[2]);
+    if call.db.read::<List>(from)?.is_empty() {
         return Ok(Reply::Nil);
     }
-    call.base.read::<List>(to)?;
-    let text = call.base.change(from, |list: &mut List| {
+    call.db.read::<List>(to)?;
+    let text = call.db.modify(from, |list: &mut List| {
         (1, if from_left { list.pop_front() } else { list.pop_back() }.unwrap_or_default())
     })?;
     let moved = Arc::clone(&text);
-    call.base.change(to, |list: &mut List| {
+    call.db.modify(to, |list: &mut List| {
         if to_left {
             list.push_front(moved)
         } else {

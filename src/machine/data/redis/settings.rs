@@ -1,30 +1,29 @@
-//! The settings of the server: from its command line, its file and `CONFIG SET`.
+//! Redis configuration, from the command line, the config file and `CONFIG SET`.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
-use super::resp::number;
-use super::split::split;
+use super::resp::parse_integer;
+use super::split::split_args;
 
-/// All settings with what they are by themselves. Source: `CONFIG GET *` of 8.8, with the folder and the open door of the image.
+/// Source: `CONFIG GET *` of 8.8, with the image's directory and unrestricted network access.
 const DEFAULTS: &str = include_str!("settings.txt");
 
-/// Settings that do here what they do in Redis, or nothing in either that could be seen.
-const HEEDED: &str = "appendonly appendfilename appenddirname appendfsync bind databases dbfilename dir loglevel maxmemory \
+/// Settings that behave as in Redis, or have no observable effect in either.
+const SUPPORTED: &str = "appendonly appendfilename appenddirname appendfsync bind databases dbfilename dir loglevel maxmemory \
 maxmemory-policy maxmemory-samples port protected-mode requirepass save stop-writes-on-bgsave-error tcp-backlog tcp-keepalive \
 timeout daemonize pidfile rdbcompression rdbchecksum always-show-logo hz dynamic-hz maxclients";
 
-const MEMORY: &str =
+const MEMORY_SETTINGS: &str =
     "maxmemory auto-aof-rewrite-min-size client-query-buffer-limit proto-max-bulk-len repl-backlog-size";
 
 const POLICIES: &str = "volatile-lru, volatile-lfu, volatile-random, volatile-ttl, volatile-lrm, allkeys-lru, allkeys-lfu, \
 allkeys-random, allkeys-lrm, noeviction";
 
-/// What the settings are.
 #[derive(Clone, Debug)]
 pub(crate) struct Settings {
     values: Arc<BTreeMap<&'static str, String>>,
-    /// Where the file lies that they were read from.
+    /// The path of the config file.
     pub(super) file: Option<String>,
 }
 
@@ -37,16 +36,15 @@ impl Default for Settings {
     }
 }
 
-/// A line that cannot be obeyed: its number, the line, and why.
-pub(super) struct Complaint(pub(super) usize, pub(super) String, pub(super) String);
+/// (line number, line, reason)
+pub(super) struct ConfigError(pub(super) usize, pub(super) String, pub(super) String);
 
-/// What came of reading a command line.
-pub(super) struct Read {
+pub(super) struct ParsedConfig {
     pub(super) settings: Settings,
-    /// Lines that mean nothing to any Redis.
+    /// Directives that Redis does not know.
     pub(super) unknown: Vec<String>,
-    /// Names of settings that podlab takes and does not heed.
-    pub(super) unheeded: Vec<&'static str>,
+    /// Settings that podlab accepts but ignores.
+    pub(super) ignored: Vec<&'static str>,
 }
 
 impl Settings {
@@ -66,23 +64,20 @@ impl Settings {
         self.values.iter().map(|(name, value)| (*name, value.as_str()))
     }
 
-    /// After how many seconds it is saved when there were so many changes.
+    /// (seconds, minimum number of changes) pairs.
     pub(super) fn save_points(&self) -> Vec<(u64, u64)> {
         let numbers: Vec<u64> = self.text("save").split(' ').filter_map(|number| number.parse().ok()).collect();
         numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect()
     }
 
-    /// Sets one.
-    ///
-    /// # Errors
-    /// Why it cannot be that, in the words of Redis. The name must be one that exists.
+    /// Fails with Redis's message if the value is invalid. Unknown names are ignored.
     pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let Some((name, default)) =
             Self::default().values.get_key_value(name).map(|(name, value)| (*name, value.clone()))
         else {
             return Ok(());
         };
-        let value = checked(name, &default, value)?;
+        let value = normalize_value(name, &default, value)?;
         Arc::make_mut(&mut self.values).insert(name, value);
         Ok(())
     }
@@ -90,11 +85,11 @@ impl Settings {
     /// The settings of a command line: the file that it names, then its options. `read` opens a file.
     ///
     /// # Errors
-    /// The first line that cannot be obeyed, or why there is no file.
+    /// `Ok` with the first invalid line, or `Err` if the file cannot be read.
     pub(super) fn read(
         argv: &[String],
         read: impl FnOnce(&str) -> Result<String, String>,
-    ) -> Result<Read, Result<Complaint, String>> {
+    ) -> Result<ParsedConfig, Result<ConfigError, String>> {
         let mut lines: Vec<(usize, String, Vec<String>)> = Vec::new();
         let mut settings = Self::default();
         let mut options = argv.get(1..).unwrap_or_default();
@@ -103,52 +98,55 @@ impl Settings {
             for (line, index) in text.lines().zip(1..) {
                 let line = line.trim();
                 if !line.is_empty() && !line.starts_with('#') {
-                    let words = split(line).ok_or_else(|| {
-                        Ok(Complaint(index, line.to_owned(), "Unbalanced quotes in configuration line".into()))
+                    let args = split_args(line).ok_or_else(|| {
+                        Ok(ConfigError(index, line.to_owned(), "Unbalanced quotes in configuration line".into()))
                     })?;
-                    let words = words.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect();
-                    lines.push((index, line.to_owned(), words));
+                    let args = args.iter().map(|arg| String::from_utf8_lossy(arg).into_owned()).collect();
+                    lines.push((index, line.to_owned(), args));
                 }
             }
             (settings.file, options) = (Some(file.clone()), rest);
         }
         let mut number = lines.last().map_or(1, |(index, ..)| index + 1);
-        for word in options {
-            match (word.strip_prefix("--"), lines.last_mut()) {
+        for arg in options {
+            match (arg.strip_prefix("--"), lines.last_mut()) {
                 (Some(name), _) => {
                     number += 1;
                     lines.push((number, name.to_owned(), vec![name.to_owned()]));
                 }
-                (None, Some((_, line, words))) => {
-                    *line += &format!(" \"{word}\"");
-                    words.push(word.clone());
+                (None, Some((_, line, args))) => {
+                    *line += &format!(" \"{arg}\"");
+                    args.push(arg.clone());
                 }
                 (None, None) => {}
             }
         }
-        settings.obey(lines)
+        settings.apply_lines(lines)
     }
 
-    fn obey(mut self, lines: Vec<(usize, String, Vec<String>)>) -> Result<Read, Result<Complaint, String>> {
-        let (mut unknown, mut unheeded, mut saves) = (Vec::new(), Vec::new(), Vec::new());
-        for (index, line, words) in lines {
-            let complain = |why: &str| Ok(Complaint(index, line.clone(), why.to_owned()));
-            let Some((name, values)) = words.split_first() else { continue };
+    fn apply_lines(
+        mut self,
+        lines: Vec<(usize, String, Vec<String>)>,
+    ) -> Result<ParsedConfig, Result<ConfigError, String>> {
+        let (mut unknown, mut ignored, mut saves) = (Vec::new(), Vec::new(), Vec::new());
+        for (index, line, args) in lines {
+            let line_error = |reason: &str| Ok(ConfigError(index, line.clone(), reason.to_owned()));
+            let Some((name, values)) = args.split_first() else { continue };
             let name = name.to_lowercase();
             let Some(name) = self.values.get_key_value(name.as_str()).map(|(name, _)| *name) else {
                 unknown.push(line);
                 continue;
             };
-            let many = ["save", "bind", "client-output-buffer-limit", "oom-score-adj-values"].contains(&name);
+            let takes_many = ["save", "bind", "client-output-buffer-limit", "oom-score-adj-values"].contains(&name);
             let value = match values {
-                [] => return Err(complain("wrong number of arguments")),
+                [] => return Err(line_error("wrong number of arguments")),
                 [value] => value.clone(),
-                _ if many || name == "replicaof" || name == "slaveof" => values.join(" "),
-                _ => return Err(complain("wrong number of arguments")),
+                _ if takes_many || name == "replicaof" || name == "slaveof" => values.join(" "),
+                _ => return Err(line_error("wrong number of arguments")),
             };
             let value = if name == "save" {
-                checked(name, "", &value).map_err(|why| complain(&why))?;
-                // Each line adds one; an empty one takes all of them away.
+                normalize_value(name, "", &value).map_err(|reason| line_error(&reason))?;
+                // Each line adds a save point; an empty one clears them all.
                 if value.is_empty() {
                     saves.clear()
                 } else {
@@ -158,39 +156,41 @@ impl Settings {
             } else {
                 value
             };
-            self.set(name, &value).map_err(|why| complain(&why))?;
-            if !HEEDED.split(' ').any(|heeded| heeded == name) {
-                unheeded.push(name);
+            self.set(name, &value).map_err(|reason| line_error(&reason))?;
+            if !SUPPORTED.split(' ').any(|supported| supported == name) {
+                ignored.push(name);
             }
         }
-        Ok(Read { settings: self, unknown, unheeded })
+        Ok(ParsedConfig { settings: self, unknown, ignored })
     }
 }
 
-/// A value as it is kept. What a setting is by itself tells of which kind it is.
-fn checked(name: &str, default: &str, value: &str) -> Result<String, String> {
-    if MEMORY.split(' ').any(|memory| memory == name) {
-        return bytes(value).map(|bytes| bytes.to_string()).ok_or_else(|| "argument must be a memory value".into());
+/// Validates and normalizes a value. The setting's type is inferred from its default.
+fn normalize_value(name: &str, default: &str, value: &str) -> Result<String, String> {
+    if MEMORY_SETTINGS.split(' ').any(|memory| memory == name) {
+        return parse_memory(value)
+            .map(|bytes| bytes.to_string())
+            .ok_or_else(|| "argument must be a memory value".into());
     }
     match (name, default) {
         ("save", _) => {
-            let numbers: Vec<&str> = value.split(' ').filter(|word| !word.is_empty()).collect();
-            let is_fine = numbers.len().is_multiple_of(2) && numbers.iter().all(|text| text.parse::<u32>().is_ok());
-            if is_fine { Ok(numbers.join(" ")) } else { Err("Invalid save parameters".into()) }
+            let numbers: Vec<&str> = value.split(' ').filter(|arg| !arg.is_empty()).collect();
+            let is_valid = numbers.len().is_multiple_of(2) && numbers.iter().all(|text| text.parse::<u32>().is_ok());
+            if is_valid { Ok(numbers.join(" ")) } else { Err("Invalid save parameters".into()) }
         }
         ("maxmemory-policy", _) if !POLICIES.split(", ").any(|policy| policy == value) => {
             Err(format!("argument(s) must be one of the following: {POLICIES}"))
         }
         (_, "yes" | "no") if value != "yes" && value != "no" => Err("argument must be 'yes' or 'no'".into()),
-        (_, default) if number(default.as_bytes()).is_some() && number(value.as_bytes()).is_none() => {
+        (_, default) if parse_integer(default.as_bytes()).is_some() && parse_integer(value.as_bytes()).is_none() => {
             Err("argument couldn't be parsed into an integer".into())
         }
         _ => Ok(value.to_owned()),
     }
 }
 
-/// `100mb`; the units of a thousand have one letter. Source: `memtoull` in `util.c`.
-fn bytes(text: &str) -> Option<u64> {
+/// Parses sizes such as `100mb`; one-letter units are powers of 1000. Source: `memtoull` in `util.c`.
+fn parse_memory(text: &str) -> Option<u64> {
     let text = text.to_lowercase();
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let unit = match &text[end..] {

@@ -1,56 +1,56 @@
-//! Lines as Redis and its client take them apart: words, `"…"` with escapes, `'…'` without.
+//! Splits a line into arguments as Redis and `redis-cli` do: `"…"` with escapes, `'…'` without.
 
-/// The words of a line; `None` where a quote is not closed or something follows it. Source: `sdssplitargs` in `sds.c`.
-pub(crate) fn split(line: &str) -> Option<Vec<Vec<u8>>> {
-    let mut words = Vec::new();
-    // A text of C ends at its first zero.
+/// `None` if a quote is unclosed or directly followed by text. Source: `sdssplitargs` in `sds.c`.
+pub(crate) fn split_args(line: &str) -> Option<Vec<Vec<u8>>> {
+    let mut args = Vec::new();
+    // A C string ends at the first NUL.
     let mut rest = line.split('\0').next().unwrap_or_default().trim_ascii_start().as_bytes();
     while !rest.is_empty() {
-        let (word, after) = word(rest)?;
-        words.push(word);
+        let (arg, after) = next_arg(rest)?;
+        args.push(arg);
         rest = after.trim_ascii_start();
     }
-    Some(words)
+    Some(args)
 }
 
-fn word(mut rest: &[u8]) -> Option<(Vec<u8>, &[u8])> {
-    let mut word = Vec::new();
+fn next_arg(mut rest: &[u8]) -> Option<(Vec<u8>, &[u8])> {
+    let mut arg = Vec::new();
     loop {
         match rest {
-            [] => return Some((word, rest)),
-            [space, ..] if space.is_ascii_whitespace() => return Some((word, rest)),
+            [] => return Some((arg, rest)),
+            [space, ..] if space.is_ascii_whitespace() => return Some((arg, rest)),
             [quote @ (b'"' | b'\''), after @ ..] => {
-                rest = quoted(*quote, after, &mut word)?;
-                // A closing quote ends the word.
+                rest = read_quoted(*quote, after, &mut arg)?;
+                // A closing quote ends the argument.
                 let is_end = rest.first().is_none_or(u8::is_ascii_whitespace);
-                return is_end.then_some((word, rest));
+                return is_end.then_some((arg, rest));
             }
-            [letter, after @ ..] => {
-                word.push(*letter);
+            [byte, after @ ..] => {
+                arg.push(*byte);
                 rest = after;
             }
         }
     }
 }
 
-fn quoted<'r>(quote: u8, mut rest: &'r [u8], word: &mut Vec<u8>) -> Option<&'r [u8]> {
+fn read_quoted<'r>(quote: u8, mut rest: &'r [u8], arg: &mut Vec<u8>) -> Option<&'r [u8]> {
     loop {
         rest = match rest {
             [] => return None,
-            [letter, after @ ..] if *letter == quote => return Some(after),
+            [byte, after @ ..] if *byte == quote => return Some(after),
             [b'\\', b'\'', after @ ..] if quote == b'\'' => {
-                word.push(b'\'');
+                arg.push(b'\'');
                 after
             }
             [b'\\', b'x', high, low, after @ ..]
                 if quote == b'"' && high.is_ascii_hexdigit() && low.is_ascii_hexdigit() =>
             {
                 let value = |digit: u8| (digit as char).to_digit(16).and_then(|value| u8::try_from(value).ok());
-                word.push(value(*high)? * 16 + value(*low)?);
+                arg.push(value(*high)? * 16 + value(*low)?);
                 after
             }
             [b'\\', escaped, after @ ..] if quote == b'"' => {
-                word.push(match escaped {
+                arg.push(match escaped {
                     b'n' => b'\n',
                     b'r' => b'\r',
                     b't' => b'\t',
@@ -60,8 +60,8 @@ fn quoted<'r>(quote: u8, mut rest: &'r [u8], word: &mut Vec<u8>) -> Option<&'r [
                 });
                 after
             }
-            [letter, after @ ..] => {
-                word.push(*letter);
+            [byte, after @ ..] => {
+                arg.push(*byte);
                 after
             }
         }
@@ -75,7 +75,7 @@ mod tests {
     #[test]
     fn quotes_hold_words_together() {
         let words = |line: &str| {
-            split(line)
+            split_args(line)
                 .map(|words| words.iter().map(|word| String::from_utf8_lossy(word).into_owned()).collect::<Vec<_>>())
         };
         assert_eq!(words(r#"set a "x \"y\"\x41\n" 'it\'s'"#).unwrap(), ["set", "a", "x \"y\"A\n", "it's"]);

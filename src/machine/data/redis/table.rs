@@ -1,51 +1,48 @@
-//! All commands: how many words they take, whether they write, and who answers them.
+//! The Redis command table: name, arity and handler.
 
 use super::admin;
-use super::call::{Answer, Call};
+use super::call::{Call, CommandResult};
 use super::resp::Text;
-use super::{Redis, hashes, keys, lists, sets, sorted, strings};
-use crate::data::place::Place;
+use super::{Redis, hashes, keys, lists, sets, sorted_sets, strings};
+use crate::data::context::ServerContext;
 
-/// Who answers a command.
 #[derive(Clone, Copy)]
-pub(super) enum Act {
-    /// It reads data.
-    Read(fn(&mut Call<'_>) -> Answer),
-    /// It changes data, and may need less memory afterwards.
-    Shrink(fn(&mut Call<'_>) -> Answer),
-    /// It changes data, and may need more.
-    Grow(fn(&mut Call<'_>) -> Answer),
-    /// It is about the server.
-    Server(fn(&mut Redis, &[Text], &mut Place<'_, '_>) -> Answer),
-    /// It is about the connection or a transaction; [`super::connection`] sees to it.
+pub(super) enum Handler {
+    Read(fn(&mut Call<'_>) -> CommandResult),
+    /// A write that is allowed when memory is full.
+    Shrink(fn(&mut Call<'_>) -> CommandResult),
+    /// A write that is rejected when memory is full.
+    Grow(fn(&mut Call<'_>) -> CommandResult),
+    /// An administration command.
+    Server(fn(&mut Redis, &[Text], &mut ServerContext<'_, '_>) -> CommandResult),
+    /// A connection or transaction command, handled in [`super::connection`].
     Connection,
 }
 
-/// A command.
 pub(super) struct Command {
     pub(super) name: &'static str,
-    /// How many words it takes with its name; negative: at least so many. Source: `COMMAND INFO` of 8.8.
+    /// Argument count including the name; negative means "at least". Source: `COMMAND INFO` of 8.8.
     arity: i8,
-    pub(super) act: Act,
+    pub(super) handler: Handler,
 }
 
 impl Command {
-    pub(super) fn takes(&self, words: usize) -> bool {
+    pub(super) fn accepts_arg_count(&self, count: usize) -> bool {
         let wanted = usize::from(self.arity.unsigned_abs());
-        if self.arity < 0 { words >= wanted } else { words == wanted }
+        if self.arity < 0 { count >= wanted } else { count == wanted }
     }
 
-    /// The command of this name, in small letters.
-    pub(super) fn named(name: &str) -> Option<&'static Self> {
+    /// `name` must be lowercase.
+    pub(super) fn lookup(name: &str) -> Option<&'static Self> {
         COMMANDS.iter().find(|command| command.name == name)
     }
 }
 
-const fn command(name: &'static str, arity: i8, act: Act) -> Command {
-    Command { name, arity, act }
+const fn command(name: &'static str, arity: i8, handler: Handler) -> Command {
+    Command { name, arity, handler }
 }
 
-use Act::{Connection, Grow, Read, Server, Shrink};
+use Handler::{Connection, Grow, Read, Server, Shrink};
 
 pub(super) const COMMANDS: &[Command] = &[
     command("ping", -1, Connection),
@@ -80,7 +77,7 @@ pub(super) const COMMANDS: &[Command] = &[
     command("unlink", -2, Shrink(keys::del)),
     command("exists", -2, Read(keys::exists)),
     command("touch", -2, Read(keys::exists)),
-    command("type", 2, Read(keys::kind)),
+    command("type", 2, Read(keys::key_type)),
     command("keys", 2, Read(keys::keys)),
     command("scan", -2, Read(keys::scan)),
     command("randomkey", 1, Read(keys::randomkey)),
@@ -124,8 +121,8 @@ pub(super) const COMMANDS: &[Command] = &[
     command("rpushx", -3, Grow(lists::push)),
     command("lpop", -2, Shrink(lists::pop)),
     command("rpop", -2, Shrink(lists::pop)),
-    command("blpop", -3, Shrink(lists::pop_first)),
-    command("brpop", -3, Shrink(lists::pop_first)),
+    command("blpop", -3, Shrink(lists::blocking_pop)),
+    command("brpop", -3, Shrink(lists::blocking_pop)),
     command("llen", 2, Read(lists::len)),
     command("lrange", 4, Read(lists::lrange)),
     command("lindex", 3, Read(lists::index)),
@@ -133,8 +130,8 @@ pub(super) const COMMANDS: &[Command] = &[
     command("lrem", 4, Shrink(lists::rem)),
     command("ltrim", 4, Shrink(lists::trim)),
     command("linsert", 5, Grow(lists::insert)),
-    command("rpoplpush", 3, Grow(lists::shift)),
-    command("lmove", 5, Grow(lists::shift)),
+    command("rpoplpush", 3, Grow(lists::lmove)),
+    command("lmove", 5, Grow(lists::lmove)),
     command("hset", -4, Grow(hashes::set)),
     command("hmset", -4, Grow(hashes::set)),
     command("hsetnx", 4, Grow(hashes::setnx)),
@@ -164,29 +161,29 @@ pub(super) const COMMANDS: &[Command] = &[
     command("sinterstore", -3, Grow(sets::combine)),
     command("sunionstore", -3, Grow(sets::combine)),
     command("sdiffstore", -3, Grow(sets::combine)),
-    command("smove", 4, Shrink(sets::shift)),
+    command("smove", 4, Shrink(sets::smove)),
     command("sscan", -3, Read(sets::scan)),
-    command("zadd", -4, Grow(sorted::add)),
-    command("zincrby", 4, Grow(sorted::incrby)),
-    command("zrem", -3, Shrink(sorted::rem)),
-    command("zscore", 3, Read(sorted::scores)),
-    command("zmscore", -3, Read(sorted::scores)),
-    command("zcard", 2, Read(sorted::len)),
-    command("zrank", -3, Read(sorted::rank)),
-    command("zrevrank", -3, Read(sorted::rank)),
-    command("zrange", -4, Read(sorted::zrange)),
-    command("zrevrange", -4, Read(sorted::zrange)),
-    command("zrangebyscore", -4, Read(sorted::zrange)),
-    command("zrevrangebyscore", -4, Read(sorted::zrange)),
-    command("zcount", 4, Read(sorted::count)),
-    command("zpopmin", -2, Shrink(sorted::pop)),
-    command("zpopmax", -2, Shrink(sorted::pop)),
-    command("zremrangebyrank", 4, Shrink(sorted::remrange)),
-    command("zremrangebyscore", 4, Shrink(sorted::remrange)),
-    command("zscan", -3, Read(sorted::scan)),
+    command("zadd", -4, Grow(sorted_sets::add)),
+    command("zincrby", 4, Grow(sorted_sets::incrby)),
+    command("zrem", -3, Shrink(sorted_sets::rem)),
+    command("zscore", 3, Read(sorted_sets::scores)),
+    command("zmscore", -3, Read(sorted_sets::scores)),
+    command("zcard", 2, Read(sorted_sets::len)),
+    command("zrank", -3, Read(sorted_sets::rank)),
+    command("zrevrank", -3, Read(sorted_sets::rank)),
+    command("zrange", -4, Read(sorted_sets::zrange)),
+    command("zrevrange", -4, Read(sorted_sets::zrange)),
+    command("zrangebyscore", -4, Read(sorted_sets::zrange)),
+    command("zrevrangebyscore", -4, Read(sorted_sets::zrange)),
+    command("zcount", 4, Read(sorted_sets::count)),
+    command("zpopmin", -2, Shrink(sorted_sets::pop)),
+    command("zpopmax", -2, Shrink(sorted_sets::pop)),
+    command("zremrangebyrank", 4, Shrink(sorted_sets::remrange)),
+    command("zremrangebyscore", 4, Shrink(sorted_sets::remrange)),
+    command("zscan", -3, Read(sorted_sets::scan)),
 ];
 
-/// What else Redis knows. Source: `COMMAND LIST` of 8.8.
+/// The remaining Redis commands. Source: `COMMAND LIST` of 8.8.
 pub(super) const NOT_MODELLED: &str = "acl arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget \
 armset arnext arop arring arscan arseek arset asking bitcount bitfield bitfield_ro bitop bitpos blmove blmpop brpoplpush bzmpop \
 bzpopmax bzpopmin cluster command delex digest dump eval eval_ro evalsha evalsha_ro failover fcall fcall_ro function geoadd geodist \

@@ -1,21 +1,21 @@
-//! Redis in its container: sessions as people have them, and what is left after the end.
+//! Tests of Redis in a container: client sessions and persistence.
 
 use crate::runtime::tests::Bench;
 use crate::{
-    ContainerConfig, ContainerId, ExecConfig, Happening, Mount, MountSource, Signal, VolumeHandle, VolumeOptions,
+    ContainerConfig, ContainerId, ExecConfig, MachineEventKind, Mount, MountSource, Signal, VolumeHandle, VolumeOptions,
 };
 use podlab_engine::{CauseId, SimDuration};
 
 impl Bench {
-    /// Runs a command in a container; what it says, with its exit code if that is not 0.
+    /// Runs a command in a container and returns its output, followed by the exit code unless that is 0.
     pub(crate) fn run(&mut self, container: ContainerId, argv: &[&str]) -> String {
-        let argv = argv.iter().map(|word| (*word).to_owned()).collect();
+        let argv = argv.iter().map(|arg| (*arg).to_owned()).collect();
         let exec = self.machine.exec(self.now, container, ExecConfig { argv, ..Default::default() }, CauseId::NONE);
-        let told = self.told.len();
+        let first_event = self.events.len();
         for _ in 0..3_000 {
-            self.pass(SimDuration::from_millis(10));
-            let ended = self.told[told..].iter().find_map(|event| match &event.what {
-                Happening::ExecFinished { exec: own, output, exit_code, .. } if *own == exec => {
+            self.advance(SimDuration::from_millis(10));
+            let ended = self.events[first_event..].iter().find_map(|event| match &event.what {
+                MachineEventKind::ExecFinished { exec: own, output, exit_code, .. } if *own == exec => {
                     let end = if *exit_code == 0 { String::new() } else { format!("[exit {exit_code}]\n") };
                     Some(String::from_utf8_lossy(output).into_owned() + &end)
                 }
@@ -28,19 +28,18 @@ impl Bench {
         "[still at it]\n".to_owned()
     }
 
-    /// A session: each line and what it said.
+    /// Runs shell lines and returns the transcript.
     pub(crate) fn session(&mut self, container: ContainerId, lines: &[&str]) -> String {
         lines.iter().map(|line| format!("$ {line}\n{}", self.run(container, &["sh", "-c", line]))).collect()
     }
 
-    /// The log of a container.
     pub(crate) fn log(&self, container: ContainerId) -> String {
         self.machine.logs(container).map(|line| format!("{}\n", line.text)).collect()
     }
 }
 
 fn redis(arguments: &[&str], mounts: Vec<Mount>) -> ContainerConfig {
-    let args = arguments.iter().map(|word| (*word).to_owned()).collect();
+    let args = arguments.iter().map(|arg| (*arg).to_owned()).collect();
     ContainerConfig { name: "redis".into(), image: "redis:8".into(), args, mounts, ..Default::default() }
 }
 
@@ -56,13 +55,13 @@ fn a_real_redis_answers_the_same() {
     let mut bench = Bench::new();
     let id = bench.start(redis(&[], Vec::new()));
     bench.seconds(1);
-    let mut heard = String::new();
+    let mut transcript = String::new();
     let recording = include_str!("recording.txt");
     for line in recording.lines().filter_map(|line| line.strip_prefix("> ")) {
         let argv: Vec<&str> = ["redis-cli", "--no-raw"].into_iter().chain(line.split(' ')).collect();
-        heard += &format!("> {line}\n{}", bench.run(id, &argv));
+        transcript += &format!("> {line}\n{}", bench.run(id, &argv));
     }
-    assert_eq!(heard, recording);
+    assert_eq!(transcript, recording);
 }
 
 #[test]
@@ -106,8 +105,8 @@ fn a_volume_decides_what_a_new_container_knows() {
 }
 
 #[test]
-fn what_a_killed_server_has_not_saved_is_gone_unless_it_keeps_a_journal() {
-    for (arguments, kept) in [(&[][..], "\n"), (&["--appendonly", "yes"][..], "1\n")] {
+fn unsaved_writes_survive_sigkill_only_with_aof() {
+    for (arguments, expected) in [(&[][..], "\n"), (&["--appendonly", "yes"][..], "1\n")] {
         let mut bench = Bench::new();
         let mounts = volume(&mut bench, "/data");
         let first = bench.start(redis(arguments, mounts.clone()));
@@ -117,7 +116,7 @@ fn what_a_killed_server_has_not_saved_is_gone_unless_it_keeps_a_journal() {
         bench.seconds(1);
         let second = bench.start(redis(arguments, mounts));
         bench.seconds(1);
-        assert_eq!(bench.run(second, &["redis-cli", "get", "a"]), kept);
+        assert_eq!(bench.run(second, &["redis-cli", "get", "a"]), expected);
     }
 }
 
@@ -137,7 +136,7 @@ fn it_saves_by_itself_and_refuses_writes_when_it_cannot() {
 }
 
 #[test]
-fn too_much_data_is_the_end_of_a_container_with_a_limit() {
+fn data_over_the_memory_limit_causes_an_oom_kill() {
     let mut bench = Bench::new();
     let id = bench.start(ContainerConfig { memory_limit: Some(6 << 20), ..redis(&[], Vec::new()) });
     bench.seconds(1);

@@ -1,22 +1,20 @@
-//! What a key can hold, and how much memory it takes.
+//! Redis value types and their memory usage.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 use indexmap::{IndexMap, IndexSet};
 
-use super::resp::{Text, number};
+use super::resp::{Text, parse_integer};
 
-/// A list.
 pub(crate) type List = VecDeque<Text>;
-/// Fields and values, in the order in which they came.
+/// In insertion order.
 pub(crate) type Hash = IndexMap<Text, Text>;
-/// Members: sorted while all of them are numbers, then in the order in which they came.
+/// Sorted while all members are integers, otherwise in insertion order.
 pub(crate) type Set = IndexSet<Text>;
 /// Scores and members, by score.
 pub(crate) type Sorted = Vec<(f64, Text)>;
 
-/// What a key holds.
 #[derive(Clone, Debug)]
 pub(crate) enum Value {
     Text(Text),
@@ -26,17 +24,17 @@ pub(crate) enum Value {
     Sorted(Arc<Sorted>),
 }
 
-/// One of the kinds of values that have parts.
-pub(crate) trait Shape: Clone + Default {
-    fn of(value: &Value) -> Option<&Arc<Self>>;
+/// A collection type that a [`Value`] can hold.
+pub(crate) trait Collection: Clone + Default {
+    fn from_value(value: &Value) -> Option<&Arc<Self>>;
     fn into_value(self: Arc<Self>) -> Value;
-    fn is_over(&self) -> bool;
+    fn has_no_items(&self) -> bool;
 }
 
-macro_rules! shape {
+macro_rules! collection {
     ($kind:ty, $name:ident) => {
-        impl Shape for $kind {
-            fn of(value: &Value) -> Option<&Arc<Self>> {
+        impl Collection for $kind {
+            fn from_value(value: &Value) -> Option<&Arc<Self>> {
                 match value {
                     Value::$name(inner) => Some(inner),
                     _ => None,
@@ -47,21 +45,21 @@ macro_rules! shape {
                 Value::$name(self)
             }
 
-            fn is_over(&self) -> bool {
+            fn has_no_items(&self) -> bool {
                 self.is_empty()
             }
         }
     };
 }
 
-shape!(List, List);
-shape!(Hash, Hash);
-shape!(Set, Set);
-shape!(Sorted, Sorted);
+collection!(List, List);
+collection!(Hash, Hash);
+collection!(Set, Set);
+collection!(Sorted, Sorted);
 
 impl Value {
-    /// As `TYPE` says it.
-    pub(crate) fn kind(&self) -> &'static str {
+    /// The reply to `TYPE`.
+    pub(crate) fn type_name(&self) -> &'static str {
         match self {
             Self::Text(_) => "string",
             Self::List(_) => "list",
@@ -75,12 +73,12 @@ impl Value {
     pub(crate) fn encoding(&self) -> &'static str {
         let is_long = |text: &Text| text.len() > 64;
         match self {
-            Self::Text(text) if number(text).is_some() => "int",
+            Self::Text(text) if parse_integer(text).is_some() => "int",
             Self::Text(text) if text.len() <= 44 => "embstr",
             Self::Text(_) => "raw",
             Self::List(list) if list.iter().map(|text| text.len() + 11).sum::<usize>() > 8_192 => "quicklist",
             Self::Hash(hash) if hash.len() > 512 || hash.iter().any(|(k, v)| is_long(k) || is_long(v)) => "hashtable",
-            Self::Set(set) if set.len() <= 512 && set.iter().all(|member| number(member).is_some()) => "intset",
+            Self::Set(set) if set.len() <= 512 && set.iter().all(|member| parse_integer(member).is_some()) => "intset",
             Self::Set(set) if set.len() > 128 || set.iter().any(is_long) => "hashtable",
             Self::Sorted(set) if set.len() > 128 || set.iter().any(|(_, member)| is_long(member)) => "skiplist",
             _ => "listpack",
@@ -91,9 +89,9 @@ impl Value {
     pub(crate) fn size(&self) -> u64 {
         let parts = |lengths: &mut dyn Iterator<Item = usize>| lengths.map(|length| length as u64 + 2).sum::<u64>();
         match self {
-            Self::Text(text) if number(text).is_some() => 24,
-            Self::Text(text) if text.len() <= 44 => 24 + allocated(text.len() as u64 + 4),
-            Self::Text(text) => 32 + allocated(text.len() as u64 + 5),
+            Self::Text(text) if parse_integer(text).is_some() => 24,
+            Self::Text(text) if text.len() <= 44 => 24 + allocation_size(text.len() as u64 + 4),
+            Self::Text(text) => 32 + allocation_size(text.len() as u64 + 5),
             Self::List(list) => 34 + parts(&mut list.iter().map(|text| text.len())),
             Self::Hash(hash) => 30 + parts(&mut hash.iter().map(|(field, value)| field.len() + value.len() + 2)),
             Self::Set(set) => 31 + parts(&mut set.iter().map(|member| member.len())),
@@ -102,8 +100,8 @@ impl Value {
     }
 }
 
-/// What jemalloc gives to who asks for so many bytes: four sizes between one power of two and the next.
-fn allocated(bytes: u64) -> u64 {
+/// jemalloc's size classes: four between consecutive powers of two.
+fn allocation_size(bytes: u64) -> u64 {
     let step = if bytes <= 1_024 { 8 } else { bytes.next_power_of_two() / 8 };
     bytes.next_multiple_of(step)
 }

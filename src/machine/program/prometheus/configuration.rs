@@ -1,6 +1,6 @@
-//! `prometheus.yml` and the files with rules.
+//! Parses `prometheus.yml` and rule files.
 //!
-//! Source: <https://prometheus.io/docs/prometheus/latest/configuration/>. Fields that change nothing here are passed over.
+//! Source: <https://prometheus.io/docs/prometheus/latest/configuration/>. Fields without effect in the simulation are ignored.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,47 +10,45 @@ use serde::Deserialize;
 use super::alert::Rule;
 use super::parse::parse;
 use super::series::{Labels, NAME};
-use crate::image::spec::parse_span;
+use crate::image::spec::parse_duration;
 use podlab_engine::SimDuration;
 use podlab_model::yaml;
 
-/// Between two rounds when nothing is said.
-const INTERVAL: SimDuration = SimDuration::from_secs(60);
+const DEFAULT_SCRAPE_INTERVAL: SimDuration = SimDuration::from_secs(60);
 
-/// What a process was told.
+/// A parsed `prometheus.yml`.
 #[derive(Clone, Debug)]
 pub struct Configuration {
-    /// Between two rounds.
+    /// `scrape_interval`
     pub interval: SimDuration,
-    /// What is asked.
+    /// `scrape_configs`
     pub jobs: Vec<Job>,
-    /// Files with rules; the last part may hold a `*`.
+    /// The last path component may contain `*`.
     pub rule_files: Vec<String>,
 }
 
-/// Targets of one kind.
+/// A scrape job.
 #[derive(Clone, Debug)]
 pub struct Job {
-    /// Its name: the label `job`.
+    /// The value of the `job` label.
     pub name: Arc<str>,
-    /// How its targets are found.
     pub role: Role,
-    /// Changes to the labels of what it tells.
+    /// `metric_relabel_configs`
     pub relabels: Vec<Relabel>,
 }
 
-/// How targets are found.
+/// How targets are discovered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// Every node: its kubelet tells what containers use.
+    /// Every node; its kubelet reports container usage.
     Node,
-    /// Every Pod that serves HTTP tells what it has answered.
+    /// Every Pod that serves HTTP; it reports its response counts.
     Pod,
-    /// These addresses.
+    /// A fixed list of addresses.
     Static(Vec<String>),
 }
 
-/// A change to labels. Source: `model/relabel`.
+/// A relabeling step. Source: `model/relabel`.
 #[derive(Clone, Debug)]
 pub struct Relabel {
     sources: Vec<String>,
@@ -128,45 +126,43 @@ struct RuleText {
     annotations: BTreeMap<String, String>,
 }
 
-fn read<T: serde::de::DeserializeOwned + Default>(name: &str, text: &str) -> Result<T, String> {
+fn parse_yaml<T: serde::de::DeserializeOwned + Default>(name: &str, text: &str) -> Result<T, String> {
     let documents = yaml::read(name, text).map_err(|error| error.to_string())?;
     let Some(document) = documents.into_iter().next() else { return Ok(T::default()) };
     serde_json::from_value(document.value).map_err(|error| format!("{name}: {error}"))
 }
 
-fn span(text: Option<&String>, otherwise: SimDuration) -> Result<SimDuration, String> {
-    let Some(text) = text else { return Ok(otherwise) };
-    parse_span(text).ok_or_else(|| format!("not a valid duration string: {text:?}"))
+fn duration_or(text: Option<&String>, default: SimDuration) -> Result<SimDuration, String> {
+    let Some(text) = text else { return Ok(default) };
+    parse_duration(text).ok_or_else(|| format!("not a valid duration string: {text:?}"))
 }
 
 impl Configuration {
     /// Reads `prometheus.yml`.
-    ///
-    /// # Errors
-    /// What is wrong with it.
     pub fn read(name: &str, text: &str) -> Result<Self, String> {
-        let file: File = read(name, text)?;
-        let interval = span(file.global.scrape_interval.as_ref(), INTERVAL)?.max(SimDuration::from_secs(1));
-        let jobs = file.scrape_configs.into_iter().map(Scrape::job).collect::<Result<_, _>>()?;
+        let file: File = parse_yaml(name, text)?;
+        let interval =
+            duration_or(file.global.scrape_interval.as_ref(), DEFAULT_SCRAPE_INTERVAL)?.max(SimDuration::from_secs(1));
+        let jobs = file.scrape_configs.into_iter().map(Scrape::into_job).collect::<Result<_, _>>()?;
         Ok(Self { interval, jobs, rule_files: file.rule_files })
     }
 }
 
 impl Scrape {
-    fn job(self) -> Result<Job, String> {
+    fn into_job(self) -> Result<Job, String> {
         let role = match self.kubernetes_sd_configs.first().map(|found| found.role.as_str()) {
             None => Role::Static(self.static_configs.into_iter().flat_map(|one| one.targets).collect()),
             Some("node") => Role::Node,
             Some("pod" | "endpoints" | "endpointslice" | "service") => Role::Pod,
             Some(other) => return Err(format!("podlab: targets of role {other:?} are not modelled")),
         };
-        let relabels = self.metric_relabel_configs.into_iter().map(Change::relabel).collect::<Result<_, _>>()?;
+        let relabels = self.metric_relabel_configs.into_iter().map(Change::into_relabel).collect::<Result<_, _>>()?;
         Ok(Job { name: self.job_name.as_str().into(), role, relabels })
     }
 }
 
 impl Change {
-    fn relabel(self) -> Result<Relabel, String> {
+    fn into_relabel(self) -> Result<Relabel, String> {
         let action = self.action.unwrap_or_else(|| "replace".into()).to_lowercase();
         if !["replace", "keep", "drop", "labeldrop", "labelkeep", "labelmap"].contains(&action.as_str()) {
             return Err(format!("unknown relabel action {action:?}"));
@@ -216,12 +212,8 @@ impl Relabel {
     }
 }
 
-/// Reads a file with rules.
-///
-/// # Errors
-/// What is wrong with it.
-pub fn rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
-    let file: RuleFile = read(name, text)?;
+pub fn parse_rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
+    let file: RuleFile = parse_yaml(name, text)?;
     let all = file.groups.into_iter().flat_map(|group| group.rules);
     all.map(|rule| {
         let (name, is_alert) = match (rule.alert, rule.record) {
@@ -237,7 +229,7 @@ pub fn rules(name: &str, text: &str) -> Result<Vec<Rule>, String> {
             is_alert,
             text: rule.expr.as_str().into(),
             query,
-            wait: span(rule.wait.as_ref(), SimDuration::ZERO)?,
+            hold_duration: duration_or(rule.wait.as_ref(), SimDuration::ZERO)?,
             labels: pairs(rule.labels).collect(),
             annotations: pairs(rule.annotations).collect(),
         })
@@ -255,23 +247,23 @@ mod tests {
         let text = "scrape_configs:\n- job_name: door\n  static_configs: [{targets: ['front-door:9113']}]\n  metric_relabel_configs:\n  - {source_labels: [service], target_label: backend}\n  - {regex: 'service|user', action: labeldrop}\n";
         let job = Configuration::read("prometheus.yml", text).unwrap().jobs.remove(0);
         assert_eq!(job.role, Role::Static(vec!["front-door:9113".into()]));
-        let mut told = Some(labels([(NAME, "x"), ("service", "shop"), ("user", "u1")]));
+        let mut series = Some(labels([(NAME, "x"), ("service", "shop"), ("user", "u1")]));
         for relabel in &job.relabels {
-            told = told.and_then(|labels| relabel.apply(labels));
+            series = series.and_then(|labels| relabel.apply(labels));
         }
-        assert_eq!(told, Some(labels([(NAME, "x"), ("backend", "shop")])));
+        assert_eq!(series, Some(labels([(NAME, "x"), ("backend", "shop")])));
     }
 
     #[test]
-    fn rules_that_make_no_sense_are_refused() {
-        let refused = [
+    fn invalid_rules_are_rejected() {
+        let invalid = [
             "groups: [{rules: [{expr: up}]}]",
             "groups: [{rules: [{alert: A, expr: 'up =='}]}]",
             "groups: [{rules: [{alert: A, expr: up, for: long}]}]",
             "groups: 5",
         ];
-        let said: Vec<String> = refused.iter().map(|text| rules("a.yaml", text).unwrap_err()).collect();
-        insta::assert_snapshot!(said.join("\n"), @r#"
+        let errors: Vec<String> = invalid.iter().map(|text| parse_rules("a.yaml", text).unwrap_err()).collect();
+        insta::assert_snapshot!(errors.join("\n"), @r#"
         one of 'record' or 'alert' must be set
         could not parse expression of A: 1:6: parse error: unexpected end of input
         not a valid duration string: "long"

@@ -1,4 +1,4 @@
-//! Answers a question in PromQL at an instant.
+//! Evaluates PromQL instant queries.
 //!
 //! Models `promql/engine.go`.
 
@@ -10,17 +10,16 @@ use super::query::{Aggregate, Binary, Group, Matcher, Operator, Query};
 use super::series::{Labels, NAME, Store};
 use podlab_engine::{SimDuration, SimTime};
 
-/// An answer.
+/// A query result.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A number.
     Scalar(f64),
-    /// A number for each series.
+    /// An instant vector.
     Vector(Vec<(Labels, f64)>),
 }
 
 impl Value {
-    /// As series: a number has no labels.
+    /// A scalar becomes one series without labels.
     #[must_use]
     pub fn into_vector(self) -> Vec<(Labels, f64)> {
         match self {
@@ -30,40 +29,37 @@ impl Value {
     }
 }
 
-/// Answers a question.
-///
-/// # Errors
-/// When the parts do not go together.
+/// Evaluates the query at `now`. Fails on type, argument and vector matching errors.
 pub fn evaluate(query: &Query, store: &Store, now: SimTime) -> Result<Value, String> {
     match query {
         Query::Number(number) => Ok(Value::Scalar(*number)),
-        Query::Select(matchers) => Ok(Value::Vector(store.at(matchers, now))),
+        Query::Select(matchers) => Ok(Value::Vector(store.instant_vector(matchers, now))),
         Query::Range(..) => {
             Err("invalid expression type \"range vector\" for range query, must be Scalar or instant Vector".into())
         }
-        Query::Call(name, arguments) => call(name, arguments, store, now),
-        Query::Aggregate(aggregate) => aggregated(aggregate, store, now),
-        Query::Binary(binary) => both(binary, store, now),
+        Query::Call(name, arguments) => eval_call(name, arguments, store, now),
+        Query::Aggregate(aggregate) => eval_aggregate(aggregate, store, now),
+        Query::Binary(binary) => eval_binary(binary, store, now),
     }
 }
 
-fn vector(query: &Query, store: &Store, now: SimTime) -> Result<Vec<(Labels, f64)>, String> {
+fn eval_vector(query: &Query, store: &Store, now: SimTime) -> Result<Vec<(Labels, f64)>, String> {
     evaluate(query, store, now).map(Value::into_vector)
 }
 
-fn number(query: &Query, store: &Store, now: SimTime) -> Result<f64, String> {
+fn eval_scalar(query: &Query, store: &Store, now: SimTime) -> Result<f64, String> {
     match evaluate(query, store, now)? {
         Value::Scalar(value) => Ok(value),
         Value::Vector(_) => Err("expected type scalar, got instant vector".into()),
     }
 }
 
-fn nameless(mut labels: Labels) -> Labels {
+fn drop_name(mut labels: Labels) -> Labels {
     labels.remove(NAME);
     labels
 }
 
-fn call(name: &str, arguments: &[Query], store: &Store, now: SimTime) -> Result<Value, String> {
+fn eval_call(name: &str, arguments: &[Query], store: &Store, now: SimTime) -> Result<Value, String> {
     let wanted = match name {
         "time" => 0,
         "histogram_quantile" => 2,
@@ -80,43 +76,43 @@ fn call(name: &str, arguments: &[Query], store: &Store, now: SimTime) -> Result<
     }
     Ok(match name {
         "time" => Value::Scalar(podlab_model::time::timestamp(now).as_millisecond() as f64 / 1e3),
-        "vector" => Value::Vector(vec![(Labels::new(), number(&arguments[0], store, now)?)]),
+        "vector" => Value::Vector(vec![(Labels::new(), eval_scalar(&arguments[0], store, now)?)]),
         "scalar" => {
-            let all = vector(&arguments[0], store, now)?;
+            let all = eval_vector(&arguments[0], store, now)?;
             Value::Scalar(if all.len() == 1 { all[0].1 } else { f64::NAN })
         }
         "absent" => {
-            let is_there = !vector(&arguments[0], store, now)?.is_empty();
+            let is_present = !eval_vector(&arguments[0], store, now)?.is_empty();
             let labels = || absent_labels(&arguments[0]);
-            Value::Vector(if is_there { Vec::new() } else { vec![(labels(), 1.0)] })
+            Value::Vector(if is_present { Vec::new() } else { vec![(labels(), 1.0)] })
         }
         "round" => {
-            let all = vector(&arguments[0], store, now)?;
-            Value::Vector(all.into_iter().map(|(labels, value)| (nameless(labels), value.round())).collect())
+            let all = eval_vector(&arguments[0], store, now)?;
+            Value::Vector(all.into_iter().map(|(labels, value)| (drop_name(labels), value.round())).collect())
         }
-        _ => Value::Vector(quantiles(number(&arguments[0], store, now)?, vector(&arguments[1], store, now)?)),
+        _ => Value::Vector(quantiles(eval_scalar(&arguments[0], store, now)?, eval_vector(&arguments[1], store, now)?)),
     })
 }
 
 fn over_time(name: &str, matchers: &[Matcher], range: SimDuration, store: &Store, now: SimTime) -> Vec<(Labels, f64)> {
     let from = SimTime::from_micros(now.as_micros().saturating_sub(range.as_micros()));
-    let all = store.within(matchers, from, now).into_iter();
-    all.filter_map(|(labels, values)| Some((nameless(labels), function::over_time(name, &values, range, now)?)))
+    let all = store.range_vector(matchers, from, now).into_iter();
+    all.filter_map(|(labels, values)| Some((drop_name(labels), function::over_time(name, &values, range, now)?)))
         .collect()
 }
 
-/// What is absent has the labels that were asked for. Source: `createLabelsForAbsentFunction`.
+/// The result of `absent` has the labels of the equality matchers. Source: `createLabelsForAbsentFunction`.
 fn absent_labels(query: &Query) -> Labels {
     let Query::Select(matchers) = query else { return Labels::new() };
     let exact =
-        matchers.iter().filter(|matcher| matcher.pattern.is_none() && !matcher.is_not && &*matcher.name != NAME);
+        matchers.iter().filter(|matcher| matcher.pattern.is_none() && !matcher.is_negated && &*matcher.name != NAME);
     exact.map(|matcher| (Arc::clone(&matcher.name), Arc::clone(&matcher.value))).collect()
 }
 
 fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
     let mut groups: BTreeMap<Labels, Vec<(f64, f64)>> = BTreeMap::new();
     for (labels, value) in buckets {
-        let mut labels = nameless(labels);
+        let mut labels = drop_name(labels);
         let Some(bound) = labels.remove("le") else { continue };
         let bound = if &*bound == "+Inf" { f64::INFINITY } else { bound.parse().unwrap_or(f64::NAN) };
         groups.entry(labels).or_default().push((bound, value));
@@ -124,24 +120,23 @@ fn quantiles(share: f64, buckets: Vec<(Labels, f64)>) -> Vec<(Labels, f64)> {
     groups.into_iter().filter_map(|(labels, buckets)| Some((labels, function::quantile(share, buckets)?))).collect()
 }
 
-/// The labels that say which group a series is of.
-fn grouped(labels: &Labels, group: &Group) -> Labels {
+fn group_key(labels: &Labels, group: &Group) -> Labels {
     let all = labels.iter().filter(|(name, _)| match group {
-        Group::Together => false,
+        Group::All => false,
         Group::By(names) => names.contains(name),
         Group::Without(names) => !names.contains(name) && &***name != NAME,
     });
     all.map(|(name, value)| (Arc::clone(name), Arc::clone(value))).collect()
 }
 
-fn aggregated(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<Value, String> {
-    let all = vector(&aggregate.of, store, now)?;
+fn eval_aggregate(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<Value, String> {
+    let all = eval_vector(&aggregate.expr, store, now)?;
     let mut groups: BTreeMap<Labels, Vec<(Labels, f64)>> = BTreeMap::new();
     for (labels, value) in all {
-        groups.entry(grouped(&labels, &aggregate.group)).or_default().push((labels, value));
+        groups.entry(group_key(&labels, &aggregate.group)).or_default().push((labels, value));
     }
-    if let Some(first) = &aggregate.first {
-        let count = number(first, store, now)?.max(0.0) as usize;
+    if let Some(first) = &aggregate.param {
+        let count = eval_scalar(first, store, now)?.max(0.0) as usize;
         let largest = groups.into_values().flat_map(|mut members| {
             members.sort_by(|one, two| two.1.total_cmp(&one.1));
             members.truncate(count);
@@ -149,9 +144,9 @@ fn aggregated(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<Valu
         });
         return Ok(Value::Vector(largest.collect()));
     }
-    let of = |members: Vec<(Labels, f64)>| {
+    let reduce = |members: Vec<(Labels, f64)>| {
         let values = || members.iter().map(|(_, value)| *value);
-        match aggregate.how.as_str() {
+        match aggregate.operator.as_str() {
             "sum" => values().sum(),
             "avg" => values().sum::<f64>() / members.len() as f64,
             "min" => values().fold(f64::INFINITY, f64::min),
@@ -159,11 +154,11 @@ fn aggregated(aggregate: &Aggregate, store: &Store, now: SimTime) -> Result<Valu
             _ => members.len() as f64,
         }
     };
-    Ok(Value::Vector(groups.into_iter().map(|(labels, members)| (labels, of(members))).collect()))
+    Ok(Value::Vector(groups.into_iter().map(|(labels, members)| (labels, reduce(members))).collect()))
 }
 
-/// The outcome for one pair; `None`: it is filtered out.
-fn pair(binary: &Binary, left: f64, right: f64) -> Option<f64> {
+/// `None` if a comparison filters the sample out.
+fn apply_operator(binary: &Binary, left: f64, right: f64) -> Option<f64> {
     let holds = match binary.operator {
         Operator::Equal => left == right,
         Operator::NotEqual => left != right,
@@ -181,42 +176,44 @@ fn pair(binary: &Binary, left: f64, right: f64) -> Option<f64> {
     if binary.is_bool { Some(f64::from(u8::from(holds))) } else { holds.then_some(left) }
 }
 
-fn both(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, String> {
+fn eval_binary(binary: &Binary, store: &Store, now: SimTime) -> Result<Value, String> {
     let (left, right) = (evaluate(&binary.left, store, now)?, evaluate(&binary.right, store, now)?);
-    let keeps_name = binary.operator.compares() && !binary.is_bool;
-    let named = |labels: Labels| if keeps_name { labels } else { nameless(labels) };
+    let keeps_name = binary.operator.is_comparison() && !binary.is_bool;
+    let named = |labels: Labels| if keeps_name { labels } else { drop_name(labels) };
     match (left, right) {
         (Value::Scalar(left), Value::Scalar(right)) => {
             if keeps_name {
                 return Err("comparisons between scalars must use BOOL modifier".into());
             }
-            Ok(Value::Scalar(pair(binary, left, right).unwrap_or(f64::NAN)))
+            Ok(Value::Scalar(apply_operator(binary, left, right).unwrap_or(f64::NAN)))
         }
         (Value::Vector(all), Value::Scalar(right)) => {
-            let kept = all.into_iter().filter_map(|(labels, left)| Some((named(labels), pair(binary, left, right)?)));
+            let kept = all
+                .into_iter()
+                .filter_map(|(labels, left)| Some((named(labels), apply_operator(binary, left, right)?)));
             Ok(Value::Vector(kept.collect()))
         }
         (Value::Scalar(left), Value::Vector(all)) => {
             let kept = all.into_iter().filter_map(|(labels, right)| {
-                let value = pair(binary, left, right)?;
-                // The series is what is asked for, on whichever side it stands.
+                let value = apply_operator(binary, left, right)?;
+                // A comparison keeps the vector's value, whichever side it is on.
                 Some((named(labels), if keeps_name { right } else { value }))
             });
             Ok(Value::Vector(kept.collect()))
         }
-        (Value::Vector(left), Value::Vector(right)) => partners(binary, left, right, named),
+        (Value::Vector(left), Value::Vector(right)) => match_vectors(binary, left, right, named),
     }
 }
 
-/// Two vectors: series with the same labels belong together.
-fn partners(
+/// Vector matching: pairs series with equal labels.
+fn match_vectors(
     binary: &Binary,
     left: Vec<(Labels, f64)>,
     right: Vec<(Labels, f64)>,
     named: impl Fn(Labels) -> Labels,
 ) -> Result<Value, String> {
     let group = binary.matching.clone().unwrap_or_else(|| Group::Without(Vec::new()));
-    let key = |labels: &Labels| grouped(labels, &group);
+    let key = |labels: &Labels| group_key(labels, &group);
     let has = |all: &[(Labels, f64)], labels: &Labels| all.iter().any(|(other, _)| key(other) == key(labels));
     let is_set = matches!(binary.operator, Operator::Or | Operator::And | Operator::Unless);
     if is_set {
@@ -244,8 +241,8 @@ fn partners(
                 "multiple matches for labels: many-to-one matching must be explicit (group_left/group_right)".into()
             );
         }
-        let Some(result) = pair(binary, value, *other) else { continue };
-        results.push((if binary.operator.compares() { named(labels) } else { group }, result));
+        let Some(result) = apply_operator(binary, value, *other) else { continue };
+        results.push((if binary.operator.is_comparison() { named(labels) } else { group }, result));
     }
     Ok(Value::Vector(results))
 }
@@ -264,18 +261,18 @@ mod tests {
                 let all = [(NAME, "http_requests_total"), ("service", service), ("code", code)];
                 (labels(all), round as f64 * each)
             };
-            let mut told = vec![count("shop", "200", 135.0), count("shop", "500", 15.0), count("blog", "200", 30.0)];
+            let mut samples = vec![count("shop", "200", 135.0), count("shop", "500", 15.0), count("blog", "200", 30.0)];
             if round < 3 {
-                told.push((labels([(NAME, "up"), ("job", "gone")]), 1.0));
+                samples.push((labels([(NAME, "up"), ("job", "gone")]), 1.0));
             }
-            store.take(SimTime::from_secs(1_000 + 15 * round), told);
+            store.append(SimTime::from_secs(1_000 + 15 * round), samples);
         }
         store
     }
 
     #[test]
-    fn questions_are_answered_as_prometheus_does() {
-        let asked = [
+    fn queries_evaluate_as_in_prometheus() {
+        let queries = [
             "http_requests_total{service=\"shop\"}",
             "sum by (service) (rate(http_requests_total[1m]))",
             "sum(rate(http_requests_total{code=~\"5..\"}[1m])) / sum(rate(http_requests_total[1m]))",
@@ -292,18 +289,18 @@ mod tests {
             "rate(http_requests_total)",
         ];
         let (store, now) = (store(), SimTime::from_secs(1_120));
-        let shown = |value: Value| match value {
+        let format_value = |value: Value| match value {
             Value::Scalar(value) => format!("  {value}"),
             Value::Vector(all) => {
                 let line = |(labels, value): &(Labels, f64)| format!("  {labels:?} {value:.4}");
                 all.iter().map(line).collect::<Vec<_>>().join("\n")
             }
         };
-        let answered = asked.iter().map(|text| {
-            let answer = parse(text).and_then(|query| evaluate(&query, &store, now));
-            format!("{text}\n{}", answer.map_or_else(|error| format!("  error: {error}"), shown))
+        let results = queries.iter().map(|text| {
+            let result = parse(text).and_then(|query| evaluate(&query, &store, now));
+            format!("{text}\n{}", result.map_or_else(|error| format!("  error: {error}"), format_value))
         });
-        insta::assert_snapshot!(answered.collect::<Vec<_>>().join("\n"), @r#"
+        insta::assert_snapshot!(results.collect::<Vec<_>>().join("\n"), @r#"
         http_requests_total{service="shop"}
           {"__name__": "http_requests_total", "code": "200", "service": "shop"} 1080.0000
           {"__name__": "http_requests_total", "code": "500", "service": "shop"} 120.0000

@@ -1,11 +1,11 @@
-//! What PromQL can do with the values of a time.
+//! PromQL functions over range vectors and histograms.
 //!
-//! Models `promql/functions.go`: `extrapolatedRate` to the letter, since everybody looks at `rate`.
+//! Models `promql/functions.go`. `extrapolatedRate` is reproduced exactly because `rate` is so widely used.
 
 use podlab_engine::{SimDuration, SimTime};
 
-/// Every function, with whether it takes a range of time.
-const ALL: [(&str, bool); 15] = [
+/// (name, takes a range vector)
+const FUNCTIONS: [(&str, bool); 15] = [
     ("rate", true),
     ("increase", true),
     ("delta", true),
@@ -23,41 +23,40 @@ const ALL: [(&str, bool); 15] = [
     ("histogram_quantile", false),
 ];
 
-/// Whether there is such a function.
 #[must_use]
 pub fn is_known(name: &str) -> bool {
-    ALL.iter().any(|(known, _)| *known == name)
+    FUNCTIONS.iter().any(|(known, _)| *known == name)
 }
 
-/// Whether it takes a range of time.
+/// Whether the function takes a range vector.
 #[must_use]
 pub fn takes_range(name: &str) -> bool {
-    ALL.iter().any(|(known, takes)| *known == name && *takes)
+    FUNCTIONS.iter().any(|(known, takes)| *known == name && *takes)
 }
 
-/// What a function makes of the values of a series within `range` before `now`; `None`: nothing can be said.
+/// Applies a range function to one series. `None` if there are too few samples.
 #[must_use]
 pub fn over_time(name: &str, values: &[(SimTime, f64)], range: SimDuration, now: SimTime) -> Option<f64> {
-    let only = || values.iter().map(|(_, value)| *value);
+    let samples = || values.iter().map(|(_, value)| *value);
     let count = values.len() as f64;
     match name {
-        "rate" | "increase" | "delta" => extrapolated(name, values, range, now),
+        "rate" | "increase" | "delta" => extrapolated_rate(name, values, range, now),
         "changes" => Some(values.windows(2).filter(|pair| pair[0].1 != pair[1].1).count() as f64),
-        "avg_over_time" => Some(only().sum::<f64>() / count),
-        "min_over_time" => only().reduce(f64::min),
-        "max_over_time" => only().reduce(f64::max),
-        "sum_over_time" => Some(only().sum()),
+        "avg_over_time" => Some(samples().sum::<f64>() / count),
+        "min_over_time" => samples().reduce(f64::min),
+        "max_over_time" => samples().reduce(f64::max),
+        "sum_over_time" => Some(samples().sum()),
         "count_over_time" => Some(count),
         _ => None,
     }
 }
 
-fn seconds(span: SimDuration) -> f64 {
-    span.as_micros() as f64 / 1e6
+fn seconds(duration: SimDuration) -> f64 {
+    duration.as_micros() as f64 / 1e6
 }
 
-/// The growth over the whole range, though the samples do not reach its ends.
-fn extrapolated(name: &str, values: &[(SimTime, f64)], range: SimDuration, now: SimTime) -> Option<f64> {
+/// Extrapolates the increase between the first and last sample to the whole range.
+fn extrapolated_rate(name: &str, values: &[(SimTime, f64)], range: SimDuration, now: SimTime) -> Option<f64> {
     let (first, last) = (values.first()?, values.last()?);
     if values.len() < 2 {
         return None;
@@ -65,29 +64,29 @@ fn extrapolated(name: &str, values: &[(SimTime, f64)], range: SimDuration, now: 
     let is_counter = name != "delta";
     let mut growth = last.1 - first.1;
     if is_counter {
-        // A counter that falls has begun anew.
+        // A decrease is a counter reset.
         growth += values.windows(2).filter(|pair| pair[1].1 < pair[0].1).map(|pair| pair[0].1).sum::<f64>();
     }
     let sampled = seconds(last.0.since(first.0));
     let mean = sampled / (values.len() - 1) as f64;
-    let longest = mean * 1.1;
-    let begin = SimTime::from_micros(now.as_micros().saturating_sub(range.as_micros()));
-    let mut to_start = seconds(first.0.since(begin));
+    let threshold = mean * 1.1;
+    let start = SimTime::from_micros(now.as_micros().saturating_sub(range.as_micros()));
+    let mut to_start = seconds(first.0.since(start));
     let mut to_end = seconds(now.since(last.0));
-    if to_start >= longest {
+    if to_start >= threshold {
         to_start = mean / 2.0;
     }
     if is_counter && growth > 0.0 && first.1 >= 0.0 {
         to_start = to_start.min(sampled * (first.1 / growth));
     }
-    if to_end >= longest {
+    if to_end >= threshold {
         to_end = mean / 2.0;
     }
     let whole = growth * ((sampled + to_start + to_end) / sampled);
     Some(if name == "rate" { whole / seconds(range) } else { whole })
 }
 
-/// The value below which a share of what was observed lies. Source: `bucketQuantile` in `promql/quantile.go`.
+/// `histogram_quantile` over (upper bound, cumulative count) buckets. Source: `bucketQuantile` in `promql/quantile.go`.
 #[must_use]
 pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
     buckets.sort_by(|one, two| one.0.total_cmp(&two.0));
@@ -96,16 +95,16 @@ pub fn quantile(share: f64, mut buckets: Vec<(f64, f64)>) -> Option<f64> {
         return None;
     }
     let rank = share * total;
-    let place = buckets.iter().position(|(_, count)| *count >= rank)?;
-    if place == buckets.len() - 1 {
-        return Some(buckets[place - 1].0);
+    let index = buckets.iter().position(|(_, count)| *count >= rank)?;
+    if index == buckets.len() - 1 {
+        return Some(buckets[index - 1].0);
     }
-    let (mut begin, mut before) = (0.0, 0.0);
-    if place > 0 {
-        (begin, before) = buckets[place - 1];
+    let (mut start, mut before) = (0.0, 0.0);
+    if index > 0 {
+        (start, before) = buckets[index - 1];
     }
-    let (end, count) = buckets[place];
-    Some(begin + (end - begin) * ((rank - before) / (count - before)))
+    let (end, count) = buckets[index];
+    Some(start + (end - start) * ((rank - before) / (count - before)))
 }
 
 #[cfg(test)]

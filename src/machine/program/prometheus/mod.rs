@@ -1,14 +1,15 @@
-//! Prometheus: keeps what was measured, answers questions about it in PromQL, and says when something is wrong.
+//! The simulated Prometheus: sample storage, PromQL and alerting.
 //!
-//! The cluster brings what the targets of the scrape configurations tell ([`Monitor::take`]); everything else happens in here, so that
-//! whoever asks the process over HTTP, or with `promtool`, gets its own answers. Models Prometheus 3.5: `promql/engine.go`,
-//! `promql/functions.go`, `rules/`, `web/api/v1`. **Simplified:** samples are kept for an hour, in memory alone. **Not modelled:** subqueries,
-//! `group_left`, native histograms, `offset` and `@`, remote writing, the pages for people.
+//! The cluster supplies the scrape results ([`Monitor::ingest`]). Everything else happens here, so HTTP clients and `promtool`
+//! see the state of the process they query. Models Prometheus 3.5: `promql/engine.go`, `promql/functions.go`, `rules/`,
+//! `web/api/v1`. **Simplified:** samples are retained for an hour, in memory only. **Not modelled:** subqueries, `group_left`,
+//! native histograms, `offset` and `@`, remote write, the web UI.
 //!
-//! Reading order: [`series`], [`query`], [`parse`], [`evaluate`], [`function`], [`configuration`], [`alert`], [`monitor`], [`answer`].
+//! Reading order: [`series`], [`query`], [`parse`], [`evaluate`], [`function`], [`configuration`], [`alert`], [`monitor`],
+//! [`api`].
 
 pub mod alert;
-pub mod answer;
+pub mod api;
 pub mod configuration;
 pub mod evaluate;
 pub mod function;
@@ -17,7 +18,7 @@ pub mod parse;
 pub mod query;
 pub mod series;
 
-pub use alert::Episode;
+pub use alert::AlertInstance;
 pub use configuration::{Job, Role};
 pub use monitor::Monitor;
 pub use series::Labels;

@@ -1,65 +1,62 @@
-//! Reads PromQL.
+//! The PromQL parser.
 //!
-//! Models `promql/parser`; of its many errors the words are podlab's own, with the place as Prometheus gives it (`1:7: parse error: …`).
+//! Models `promql/parser`. Error messages are podlab's own, with the position in Prometheus's format (`1:7: parse error: …`).
 
 use std::sync::Arc;
 
 use super::function;
 use super::query::{Aggregate, Binary, Group, Matcher, Operator, Query};
 use super::series::NAME;
-use crate::image::spec::parse_span;
+use crate::image::spec::parse_duration;
 use podlab_engine::SimDuration;
 
 const AGGREGATIONS: [&str; 6] = ["sum", "avg", "min", "max", "count", "topk"];
-/// How deeply a question may be nested.
+/// Maximum nesting depth of a query.
 const DEPTH_MAX: usize = 50;
 
 #[derive(Clone, Debug, PartialEq)]
 enum Token {
-    Word(String),
+    Identifier(String),
     Number(f64),
-    Span(SimDuration),
+    Duration(SimDuration),
     Text(String),
-    Sign(&'static str),
+    Symbol(&'static str),
 }
 
-/// Longer signs first.
-const SIGNS: [&str; 22] = [
+/// Longer symbols first, so that they win over their prefixes.
+const SYMBOLS: [&str; 22] = [
     "=~", "!~", "==", "!=", ">=", "<=", "=", ">", "<", "+", "-", "*", "/", "%", "(", ")", "{", "}", "[", "]", ",", ":",
 ];
 
-/// Reads a question.
-///
-/// # Errors
-/// What cannot be understood, and where.
+/// Parses a query. Errors start with line and column.
 pub fn parse(text: &str) -> Result<Query, String> {
-    let tokens = tokens(text)?;
+    let tokens = tokenize(text)?;
     let mut parser = Parser { text, tokens, next: 0, depth: 0 };
     let query = parser.binary(0)?;
     match parser.tokens.get(parser.next) {
         None => Ok(query),
-        Some((at, token)) => Err(error(text, *at, &format!("unexpected {}", shown(token)))),
+        Some((at, token)) => Err(error(text, *at, &format!("unexpected {}", describe_token(token)))),
     }
 }
 
-fn error(text: &str, at: usize, what: &str) -> String {
+fn error(text: &str, at: usize, message: &str) -> String {
     let before = text.get(..at).unwrap_or(text);
     let line = before.matches('\n').count() + 1;
     let column = before.rsplit('\n').next().map_or(0, |last| last.chars().count()) + 1;
-    format!("{line}:{column}: parse error: {what}")
+    format!("{line}:{column}: parse error: {message}")
 }
 
-fn shown(token: &Token) -> String {
+fn describe_token(token: &Token) -> String {
     match token {
-        Token::Word(word) => format!("identifier \"{word}\""),
+        Token::Identifier(word) => format!("identifier \"{word}\""),
         Token::Number(number) => format!("number \"{number}\""),
-        Token::Span(_) => "duration".to_owned(),
+        Token::Duration(_) => "duration".to_owned(),
         Token::Text(text) => format!("string \"{text}\""),
-        Token::Sign(sign) => format!("\"{sign}\""),
+        Token::Symbol(symbol) => format!("\"{symbol}\""),
     }
 }
 
-fn tokens(text: &str) -> Result<Vec<(usize, Token)>, String> {
+fn tokenize(text: &str) -> Result<Vec<(usize, Token)>, String> {
     let mut tokens = Vec::new();
     let mut at = 0;
     while let Some(first) = text[at..].chars().next() {
@@ -71,13 +68,13 @@ fn tokens(text: &str) -> Result<Vec<(usize, Token)>, String> {
             at += taken(|c| c != '\n');
         } else if first.is_ascii_alphabetic() || first == '_' {
             let length = taken(|c| c.is_ascii_alphanumeric() || c == '_' || c == ':');
-            tokens.push((at, Token::Word(rest[..length].to_owned())));
+            tokens.push((at, Token::Identifier(rest[..length].to_owned())));
             at += length;
         } else if first.is_ascii_digit() || first == '.' {
             let length = taken(|c| c.is_ascii_alphanumeric() || c == '.');
             let word = &rest[..length];
-            let span = || parse_span(word).filter(|_| word.ends_with(|c: char| c.is_ascii_alphabetic()));
-            let token = word.parse().ok().map(Token::Number).or_else(|| span().map(Token::Span));
+            let duration = || parse_duration(word).filter(|_| word.ends_with(|c: char| c.is_ascii_alphabetic()));
+            let token = word.parse().ok().map(Token::Number).or_else(|| duration().map(Token::Duration));
             tokens
                 .push((at, token.ok_or_else(|| error(text, at, &format!("bad number or duration syntax: {word:?}")))?));
             at += length;
@@ -86,10 +83,10 @@ fn tokens(text: &str) -> Result<Vec<(usize, Token)>, String> {
             tokens.push((at, Token::Text(rest[1..=length].to_owned())));
             at += length + 2;
         } else {
-            let sign = SIGNS.into_iter().find(|sign| rest.starts_with(sign));
-            let sign = sign.ok_or_else(|| error(text, at, &format!("unexpected character: '{first}'")))?;
-            tokens.push((at, Token::Sign(sign)));
-            at += sign.len();
+            let symbol = SYMBOLS.into_iter().find(|symbol| rest.starts_with(symbol));
+            let symbol = symbol.ok_or_else(|| error(text, at, &format!("unexpected character: '{first}'")))?;
+            tokens.push((at, Token::Symbol(symbol)));
+            at += symbol.len();
         }
     }
     Ok(tokens)
@@ -107,40 +104,40 @@ impl Parser<'_> {
         self.tokens.get(self.next).map(|(_, token)| token)
     }
 
-    fn fail<T>(&self, what: &str) -> Result<T, String> {
+    fn fail<T>(&self, message: &str) -> Result<T, String> {
         let at = self.tokens.get(self.next).map_or(self.text.len(), |(at, _)| *at);
-        Err(error(self.text, at, what))
+        Err(error(self.text, at, message))
     }
 
-    fn take(&mut self, sign: &'static str) -> bool {
-        let is_it = self.peek() == Some(&Token::Sign(sign));
-        self.next += usize::from(is_it);
-        is_it
+    fn eat(&mut self, symbol: &'static str) -> bool {
+        let is_match = self.peek() == Some(&Token::Symbol(symbol));
+        self.next += usize::from(is_match);
+        is_match
     }
 
-    fn expect(&mut self, sign: &'static str) -> Result<(), String> {
-        if self.take(sign) {
+    fn expect(&mut self, symbol: &'static str) -> Result<(), String> {
+        if self.eat(symbol) {
             return Ok(());
         }
-        let found = self.peek().map_or_else(|| "end of input".to_owned(), shown);
-        self.fail(&format!("unexpected {found}, expected \"{sign}\""))
+        let found = self.peek().map_or_else(|| "end of input".to_owned(), describe_token);
+        self.fail(&format!("unexpected {found}, expected \"{symbol}\""))
     }
 
-    fn take_word(&mut self, wanted: &str) -> bool {
-        let is_it = matches!(self.peek(), Some(Token::Word(word)) if word == wanted);
-        self.next += usize::from(is_it);
-        is_it
+    fn eat_keyword(&mut self, wanted: &str) -> bool {
+        let is_match = matches!(self.peek(), Some(Token::Identifier(word)) if word == wanted);
+        self.next += usize::from(is_match);
+        is_match
     }
 
     fn operator(&self) -> Option<Operator> {
         Some(match self.peek()? {
-            Token::Word(word) => match word.as_str() {
+            Token::Identifier(word) => match word.as_str() {
                 "or" => Operator::Or,
                 "and" => Operator::And,
                 "unless" => Operator::Unless,
                 _ => return None,
             },
-            Token::Sign(sign) => match *sign {
+            Token::Symbol(symbol) => match *symbol {
                 "==" => Operator::Equal,
                 "!=" => Operator::NotEqual,
                 ">" => Operator::Greater,
@@ -158,19 +155,19 @@ impl Parser<'_> {
         })
     }
 
-    /// Two sides that bind at least as tightly as `least`.
-    fn binary(&mut self, least: u8) -> Result<Query, String> {
+    /// Precedence climbing: consumes operators that bind more tightly than `min_precedence`.
+    fn binary(&mut self, min_precedence: u8) -> Result<Query, String> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
             return self.fail("the question is nested too deeply");
         }
-        let mut left = self.single()?;
-        while let Some(operator) = self.operator().filter(|operator| operator.precedence() > least) {
+        let mut left = self.unary_expr()?;
+        while let Some(operator) = self.operator().filter(|operator| operator.precedence() > min_precedence) {
             self.next += 1;
-            let is_bool = operator.compares() && self.take_word("bool");
-            let matching = if self.take_word("on") {
+            let is_bool = operator.is_comparison() && self.eat_keyword("bool");
+            let matching = if self.eat_keyword("on") {
                 Some(Group::By(self.names()?))
-            } else if self.take_word("ignoring") {
+            } else if self.eat_keyword("ignoring") {
                 Some(Group::Without(self.names()?))
             } else {
                 None
@@ -182,13 +179,13 @@ impl Parser<'_> {
         Ok(left)
     }
 
-    fn single(&mut self) -> Result<Query, String> {
-        if self.take("-") {
-            let (left, right) = (Query::Number(0.0), self.single()?);
+    fn unary_expr(&mut self) -> Result<Query, String> {
+        if self.eat("-") {
+            let (left, right) = (Query::Number(0.0), self.unary_expr()?);
             let operator = Operator::Subtract;
             return Ok(Query::Binary(Box::new(Binary { operator, is_bool: false, matching: None, left, right })));
         }
-        if self.take("(") {
+        if self.eat("(") {
             let inner = self.binary(0)?;
             self.expect(")")?;
             return Ok(inner);
@@ -198,13 +195,13 @@ impl Parser<'_> {
                 self.next += 1;
                 Ok(Query::Number(number))
             }
-            Some(Token::Sign("{")) => self.selector(None),
-            Some(Token::Word(word)) => {
+            Some(Token::Symbol("{")) => self.selector(None),
+            Some(Token::Identifier(word)) => {
                 self.next += 1;
                 if AGGREGATIONS.contains(&word.as_str()) {
                     return self.aggregate(word);
                 }
-                if self.peek() != Some(&Token::Sign("(")) {
+                if self.peek() != Some(&Token::Symbol("(")) {
                     return self.selector(Some(&word));
                 }
                 if !function::is_known(&word) {
@@ -213,7 +210,7 @@ impl Parser<'_> {
                 }
                 Ok(Query::Call(word, self.arguments()?))
             }
-            Some(token) => self.fail(&format!("unexpected {}", shown(&token))),
+            Some(token) => self.fail(&format!("unexpected {}", describe_token(&token))),
             None => self.fail("unexpected end of input"),
         }
     }
@@ -221,7 +218,7 @@ impl Parser<'_> {
     fn arguments(&mut self) -> Result<Vec<Query>, String> {
         self.expect("(")?;
         let mut all = Vec::new();
-        while !self.take(")") {
+        while !self.eat(")") {
             if !all.is_empty() {
                 self.expect(",")?;
             }
@@ -233,12 +230,12 @@ impl Parser<'_> {
     fn names(&mut self) -> Result<Vec<Arc<str>>, String> {
         self.expect("(")?;
         let mut names = Vec::new();
-        while !self.take(")") {
+        while !self.eat(")") {
             if !names.is_empty() {
                 self.expect(",")?;
             }
             match self.peek().cloned() {
-                Some(Token::Word(word)) => names.push(word.as_str().into()),
+                Some(Token::Identifier(word)) => names.push(word.as_str().into()),
                 _ => return self.fail("expected the name of a label"),
             }
             self.next += 1;
@@ -247,67 +244,71 @@ impl Parser<'_> {
     }
 
     fn group(&mut self) -> Result<Option<Group>, String> {
-        Ok(if self.take_word("by") {
+        Ok(if self.eat_keyword("by") {
             Some(Group::By(self.names()?))
-        } else if self.take_word("without") {
+        } else if self.eat_keyword("without") {
             Some(Group::Without(self.names()?))
         } else {
             None
         })
     }
 
-    fn aggregate(&mut self, how: String) -> Result<Query, String> {
+    fn aggregate(&mut self, operator: String) -> Result<Query, String> {
         let before = self.group()?;
         let mut arguments = self.arguments()?;
         let group = match before {
             Some(group) => group,
             None => self.group()?.unwrap_or_default(),
         };
-        let wanted = if how == "topk" { 2 } else { 1 };
+        let wanted = if operator == "topk" { 2 } else { 1 };
         if arguments.len() != wanted {
             return self
                 .fail(&format!("wrong number of arguments for aggregate expression provided, expected {wanted}"));
         }
-        let of = arguments.pop().unwrap_or(Query::Number(0.0));
-        Ok(Query::Aggregate(Box::new(Aggregate { how, group, first: arguments.pop(), of })))
+        let expr = arguments.pop().unwrap_or(Query::Number(0.0));
+        Ok(Query::Aggregate(Box::new(Aggregate { operator, group, param: arguments.pop(), expr })))
     }
 
     fn selector(&mut self, name: Option<&str>) -> Result<Query, String> {
-        let is_name = |name: &str| Matcher { name: NAME.into(), value: name.into(), pattern: None, is_not: false };
+        let is_name = |name: &str| Matcher { name: NAME.into(), value: name.into(), pattern: None, is_negated: false };
         let mut matchers: Vec<Matcher> = name.map(is_name).into_iter().collect();
-        if self.take("{") {
-            while !self.take("}") {
+        if self.eat("{") {
+            while !self.eat("}") {
                 matchers.push(self.matcher()?);
-                if !self.take(",") {
+                if !self.eat(",") {
                     self.expect("}")?;
                     break;
                 }
             }
         }
-        if !self.take("[") {
+        if !self.eat("[") {
             return Ok(Query::Select(matchers));
         }
-        let Some(Token::Span(span)) = self.peek().cloned() else { return self.fail("expected a duration like 5m") };
+        let Some(Token::Duration(duration)) = self.peek().cloned() else {
+            return self.fail("expected a duration like 5m");
+        };
         self.next += 1;
         self.expect("]")?;
-        Ok(Query::Range(matchers, span))
+        Ok(Query::Range(matchers, duration))
     }
 
     fn matcher(&mut self) -> Result<Matcher, String> {
-        let Some(Token::Word(name)) = self.peek().cloned() else { return self.fail("expected the name of a label") };
+        let Some(Token::Identifier(name)) = self.peek().cloned() else {
+            return self.fail("expected the name of a label");
+        };
         self.next += 1;
-        let signs = [("=~", true, false), ("!~", true, true), ("=", false, false), ("!=", false, true)];
-        let Some((_, is_pattern, is_not)) = signs.into_iter().find(|(sign, ..)| self.take(sign)) else {
+        let operators = [("=~", true, false), ("!~", true, true), ("=", false, false), ("!=", false, true)];
+        let Some((_, is_pattern, is_negated)) = operators.into_iter().find(|(symbol, ..)| self.eat(symbol)) else {
             return self.fail("expected one of \"=\", \"!=\", \"=~\", \"!~\"");
         };
         let Some(Token::Text(value)) = self.peek().cloned() else { return self.fail("expected a string in quotes") };
         let pattern = match is_pattern.then(|| regex::Regex::new(&format!("^(?:{value})$"))) {
-            Some(Err(why)) => return self.fail(&format!("error parsing regexp: {why}")),
+            Some(Err(cause)) => return self.fail(&format!("error parsing regexp: {cause}")),
             Some(Ok(pattern)) => Some(pattern),
             None => None,
         };
         self.next += 1;
-        Ok(Matcher { name: name.as_str().into(), value: value.as_str().into(), pattern, is_not })
+        Ok(Matcher { name: name.as_str().into(), value: value.as_str().into(), pattern, is_negated })
     }
 }
 
@@ -316,7 +317,7 @@ mod tests {
     use super::parse;
 
     #[test]
-    fn mistakes_name_their_place() {
+    fn errors_include_their_position() {
         let wrong = [
             "sum(rate(x[5m])",
             "x{code=500}",
@@ -328,8 +329,9 @@ mod tests {
             "sum()",
             "a b",
         ];
-        let said: Vec<String> = wrong.iter().map(|text| format!("{text}  ->  {}", parse(text).unwrap_err())).collect();
-        insta::assert_snapshot!(said.join("\n"), @r#"
+        let errors: Vec<String> =
+            wrong.iter().map(|text| format!("{text}  ->  {}", parse(text).unwrap_err())).collect();
+        insta::assert_snapshot!(errors.join("\n"), @r#"
         sum(rate(x[5m])  ->  1:16: parse error: unexpected end of input, expected ","
         x{code=500}  ->  1:8: parse error: expected a string in quotes
         rat(x)  ->  1:1: parse error: unknown function with name "rat"

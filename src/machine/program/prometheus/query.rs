@@ -1,4 +1,4 @@
-//! What a question in PromQL is made of.
+//! The PromQL syntax tree.
 
 use std::sync::Arc;
 
@@ -23,7 +23,7 @@ pub enum Query {
 }
 
 impl Query {
-    /// Every choice of series in it, but for those whose absence is asked for.
+    /// All selectors except those inside `absent`.
     #[must_use]
     pub fn selectors(&self) -> Vec<&[Matcher]> {
         match self {
@@ -31,53 +31,49 @@ impl Query {
             Self::Select(matchers) | Self::Range(matchers, _) => vec![matchers],
             Self::Call(name, _) if name == "absent" => Vec::new(),
             Self::Call(_, arguments) => arguments.iter().flat_map(Self::selectors).collect(),
-            Self::Aggregate(aggregate) => aggregate.of.selectors(),
+            Self::Aggregate(aggregate) => aggregate.expr.selectors(),
             Self::Binary(binary) => [&binary.left, &binary.right].into_iter().flat_map(Self::selectors).collect(),
         }
     }
 }
 
-/// Many series made into few.
+/// An aggregation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Aggregate {
     /// `sum`, `avg`, `min`, `max`, `count`, `topk`.
-    pub how: String,
-    /// The labels that stay, or that go.
+    pub operator: String,
     pub group: Group,
     /// `5` in `topk(5, …)`.
-    pub first: Option<Query>,
-    /// Of what.
-    pub of: Query,
+    pub param: Option<Query>,
+    pub expr: Query,
 }
 
-/// Which labels count.
+/// The labels used for grouping or vector matching.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Group {
-    /// None.
+    /// No labels: all series form one group.
     #[default]
-    Together,
-    /// `by (…)`, or `on (…)` between two sides.
+    All,
+    /// `by (…)`, or `on (…)` in a binary expression.
     By(Vec<Arc<str>>),
     /// `without (…)`, or `ignoring (…)`.
     Without(Vec<Arc<str>>),
 }
 
-/// Two sides and what is between them.
+/// A binary expression.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Binary {
     /// `+`, `>`, `and`…
     pub operator: Operator,
     /// `> bool`: 0 or 1 instead of a filter.
     pub is_bool: bool,
-    /// What makes two series partners; all labels when absent.
+    /// The labels used for vector matching; all if `None`.
     pub matching: Option<Group>,
-    /// The left side.
     pub left: Query,
-    /// The right side.
     pub right: Query,
 }
 
-/// What may stand between two sides.
+/// A binary operator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "they say what they are")]
 pub enum Operator {
@@ -98,9 +94,8 @@ pub enum Operator {
 }
 
 impl Operator {
-    /// Whether it compares.
     #[must_use]
-    pub fn compares(self) -> bool {
+    pub fn is_comparison(self) -> bool {
         use Operator::{Equal, Greater, GreaterOrEqual, Less, LessOrEqual, NotEqual};
         matches!(self, Equal | NotEqual | Greater | Less | GreaterOrEqual | LessOrEqual)
     }
@@ -111,7 +106,7 @@ impl Operator {
         match self {
             Self::Or => 1,
             Self::And | Self::Unless => 2,
-            _ if self.compares() => 3,
+            _ if self.is_comparison() => 3,
             Self::Add | Self::Subtract => 4,
             _ => 5,
         }
@@ -121,29 +116,27 @@ impl Operator {
 /// `code="500"`, `code!="200"`, `code=~"5.."`, `code!~"2.."`.
 #[derive(Clone, Debug)]
 pub struct Matcher {
-    /// Which label.
+    /// The label name.
     pub name: Arc<str>,
-    /// What it must be.
     pub value: Arc<str>,
-    /// The pattern, when it is one.
+    /// The compiled `value`, for `=~` and `!~`.
     pub pattern: Option<regex::Regex>,
-    /// Whether it must not be so.
-    pub is_not: bool,
+    pub is_negated: bool,
 }
 
 impl Matcher {
-    /// Whether the labels of a series are so; a label that is absent is empty.
+    /// A missing label counts as empty.
     #[must_use]
-    pub fn fits(&self, labels: &Labels) -> bool {
+    pub fn matches(&self, labels: &Labels) -> bool {
         let value = labels.get(&self.name).map_or("", |value| &**value);
-        let is_so = self.pattern.as_ref().map_or(*value == *self.value, |pattern| pattern.is_match(value));
-        is_so != self.is_not
+        let is_match = self.pattern.as_ref().map_or(*value == *self.value, |pattern| pattern.is_match(value));
+        is_match != self.is_negated
     }
 }
 
 impl PartialEq for Matcher {
     fn eq(&self, other: &Self) -> bool {
-        (&self.name, &self.value, self.pattern.is_some(), self.is_not)
-            == (&other.name, &other.value, other.pattern.is_some(), other.is_not)
+        (&self.name, &self.value, self.pattern.is_some(), self.is_negated)
+            == (&other.name, &other.value, other.pattern.is_some(), other.is_negated)
     }
 }

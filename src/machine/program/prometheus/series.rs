@@ -1,4 +1,4 @@
-//! Time series: every combination of labels is one.
+//! Time series storage: one series per label set.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -8,17 +8,15 @@ use podlab_engine::{SimDuration, SimTime};
 
 /// The label that holds the name of a metric.
 pub const NAME: &str = "__name__";
-/// How far back an instant looks. Source: `promql/engine.go`, `defaultLookbackDelta`.
+/// How far back an instant query looks. Source: `promql/engine.go`, `defaultLookbackDelta`.
 const LOOKBACK: SimDuration = SimDuration::from_secs(300);
-/// How long samples are kept.
-const KEPT: SimDuration = SimDuration::from_secs(3_600);
+const RETENTION: SimDuration = SimDuration::from_secs(3_600);
 
 /// Labels of a series, its name among them.
 pub type Labels = BTreeMap<Arc<str>, Arc<str>>;
-/// What was measured at an instant; `None` marks that the series ended there.
+/// `None` is a staleness marker.
 type Sample = (SimTime, Option<f64>);
 
-/// Labels made of names and values.
 #[must_use]
 pub fn labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels {
     pairs.into_iter().map(|(name, value)| (name.into(), value.into())).collect()
@@ -31,19 +29,19 @@ pub struct Store {
 }
 
 impl Store {
-    /// Takes in one round of everything. What is not told any more has ended: nobody answers with old news.
-    pub fn take(&mut self, now: SimTime, samples: Vec<(Labels, f64)>) {
-        let told: BTreeMap<Labels, f64> = samples.into_iter().collect();
+    /// Appends one round of scrapes. Series that are missing from it are marked stale.
+    pub fn append(&mut self, now: SimTime, samples: Vec<(Labels, f64)>) {
+        let scraped: BTreeMap<Labels, f64> = samples.into_iter().collect();
         self.series.retain(|labels, samples| {
-            if !told.contains_key(labels) && samples.back().is_some_and(|(_, value)| value.is_some()) {
+            if !scraped.contains_key(labels) && samples.back().is_some_and(|(_, value)| value.is_some()) {
                 samples.push_back((now, None));
             }
-            while samples.front().is_some_and(|(at, _)| now.since(*at) > KEPT) {
+            while samples.front().is_some_and(|(at, _)| now.since(*at) > RETENTION) {
                 samples.pop_front();
             }
             !samples.is_empty()
         });
-        for (labels, value) in told {
+        for (labels, value) in scraped {
             self.series.entry(labels).or_default().push_back((now, Some(value)));
         }
     }
@@ -54,7 +52,6 @@ impl Store {
         self.series.len()
     }
 
-    /// Whether nothing was ever measured.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.series.is_empty()
@@ -65,28 +62,33 @@ impl Store {
         self.series.keys()
     }
 
-    /// The newest value of each series that fits.
+    /// The latest value of each matching series.
     #[must_use]
-    pub fn at(&self, matchers: &[Matcher], now: SimTime) -> Vec<(Labels, f64)> {
+    pub fn instant_vector(&self, matchers: &[Matcher], now: SimTime) -> Vec<(Labels, f64)> {
         let newest = |samples: &VecDeque<Sample>| {
             let (at, value) = samples.iter().rev().find(|(at, _)| *at <= now)?;
             value.filter(|_| now.since(*at) < LOOKBACK)
         };
-        self.fitting(matchers).filter_map(|(labels, samples)| Some((labels.clone(), newest(samples)?))).collect()
+        self.matching(matchers).filter_map(|(labels, samples)| Some((labels.clone(), newest(samples)?))).collect()
     }
 
-    /// The values of each series that fits, from `from` on.
+    /// The samples in `(from, now]` of each matching series.
     #[must_use]
-    pub fn within(&self, matchers: &[Matcher], from: SimTime, now: SimTime) -> Vec<(Labels, Vec<(SimTime, f64)>)> {
+    pub fn range_vector(
+        &self,
+        matchers: &[Matcher],
+        from: SimTime,
+        now: SimTime,
+    ) -> Vec<(Labels, Vec<(SimTime, f64)>)> {
         let values = |samples: &VecDeque<Sample>| -> Vec<(SimTime, f64)> {
             let inside = samples.iter().filter(|(at, _)| *at > from && *at <= now);
             inside.filter_map(|(at, value)| Some((*at, (*value)?))).collect()
         };
-        let all = self.fitting(matchers).map(|(labels, samples)| (labels.clone(), values(samples)));
+        let all = self.matching(matchers).map(|(labels, samples)| (labels.clone(), values(samples)));
         all.filter(|(_, values)| !values.is_empty()).collect()
     }
 
-    fn fitting<'a>(&'a self, matchers: &'a [Matcher]) -> impl Iterator<Item = (&'a Labels, &'a VecDeque<Sample>)> {
-        self.series.iter().filter(|(labels, _)| matchers.iter().all(|matcher| matcher.fits(labels)))
+    fn matching<'a>(&'a self, matchers: &'a [Matcher]) -> impl Iterator<Item = (&'a Labels, &'a VecDeque<Sample>)> {
+        self.series.iter().filter(|(labels, _)| matchers.iter().all(|matcher| matcher.matches(labels)))
     }
 }

@@ -1,9 +1,9 @@
-//! Numbers as each family reads them.
+//! Integer literals in arithmetic expressions.
 
 use crate::image::Dialect;
 
 /// Decimal, `0x` hexadecimal, `0` octal, `16#ff`.
-pub(super) fn number(digits: &str, dialect: Dialect) -> Option<i64> {
+pub(super) fn parse_number(digits: &str, dialect: Dialect) -> Option<i64> {
     if let Some(hex) = digits.strip_prefix("0x").or_else(|| digits.strip_prefix("0X")) {
         return i64::from_str_radix(hex, 16).ok();
     }
@@ -14,7 +14,7 @@ pub(super) fn number(digits: &str, dialect: Dialect) -> Option<i64> {
     match digits.strip_prefix('0') {
         Some(octal) if !octal.is_empty() => i64::from_str_radix(octal, 8).ok(),
         _ if digits.is_empty() => None,
-        // A number too large: dash stops at the largest, the others go round.
+        // On overflow dash saturates and the others wrap.
         _ => digits.chars().try_fold(0i64, |value, digit| {
             let digit = i64::from(digit.to_digit(10)?);
             Some(match dialect {

@@ -1,4 +1,4 @@
-//! Expressions with their values.
+//! Tests of arithmetic evaluation.
 
 use super::*;
 use std::collections::BTreeMap;

@@ -3,34 +3,34 @@
 use std::sync::Arc;
 
 use super::Outcome;
-use super::variables::parted;
+use super::variables::split_assignment;
 use crate::shell::Shell;
 use crate::shell::frame::Frame;
-use crate::shell::state::{Place, Variable};
+use crate::shell::state::{Subscript, Variable};
 
 impl Shell {
     /// `declare [-aAirxpgf] [name[=value]…]`
     pub(super) fn builtin_declare(&mut self, argv: &[String]) -> Outcome {
-        let letters: String = argv[1..].iter().filter_map(|word| word.strip_prefix('-')).collect();
-        let names: Vec<&String> = argv[1..].iter().filter(|word| !word.starts_with(['-', '+'])).collect();
+        let letters: String = argv[1..].iter().filter_map(|arg| arg.strip_prefix('-')).collect();
+        let names: Vec<&String> = argv[1..].iter().filter(|arg| !arg.starts_with(['-', '+'])).collect();
         if letters.contains('p') || names.is_empty() {
-            return self.describe(&names);
+            return self.print_declarations(&names);
         }
         let in_function = self.frames.iter().any(|frame| matches!(frame, Frame::Function { .. }));
-        for word in names {
-            let (name, value) = parted(word);
-            if let Some(outcome) = self.refuse_name(&argv[0], name, word) {
+        for arg in names {
+            let (name, value) = split_assignment(arg);
+            if let Some(outcome) = self.invalid_name_error(&argv[0], name, arg) {
                 return outcome;
             }
             if self.state.is_readonly(name) {
-                return self.refuse_change(&argv[0], name);
+                return self.read_only_error(&argv[0], name);
             }
             if in_function && !letters.contains('g') {
-                self.hide(name);
+                self.save_for_local(name);
                 self.state.restore(name, None);
             }
             if let Some(variable) = self.state.writable(name) {
-                variable.is_map |= letters.contains('A');
+                variable.is_associative |= letters.contains('A');
                 if letters.contains(['a', 'A']) && variable.elements.is_none() {
                     variable.elements = Some(Arc::default());
                 }
@@ -46,30 +46,30 @@ impl Shell {
         Outcome::status(0)
     }
 
-    fn describe(&self, names: &[&String]) -> Outcome {
+    fn print_declarations(&self, names: &[&String]) -> Outcome {
         let (mut out, mut err, mut status) = (String::new(), String::new(), 0);
         for name in names {
             match self.state.variables.get(*name) {
-                Some(variable) => out += &described(name, variable),
+                Some(variable) => out += &format_declaration(name, variable),
                 None => {
                     status = 1;
-                    err += &self.state.complaint_of("declare", &format!("{name}: not found"));
+                    err += &self.state.format_builtin_error("declare", &format!("{name}: not found"));
                 }
             }
         }
         if names.is_empty() {
-            out = self.state.variables.iter().map(|(name, variable)| described(name, variable)).collect();
+            out = self.state.variables.iter().map(|(name, variable)| format_declaration(name, variable)).collect();
         }
         Outcome::Done { status, out: out.into_bytes(), err }
     }
 }
 
 /// `declare -x NAME="value"`
-pub(super) fn described(name: &str, variable: &Variable) -> String {
+pub(super) fn format_declaration(name: &str, variable: &Variable) -> String {
     let mut flags = String::new();
     let all = [
-        (variable.elements.is_some() && !variable.is_map, 'a'),
-        (variable.is_map, 'A'),
+        (variable.elements.is_some() && !variable.is_associative, 'a'),
+        (variable.is_associative, 'A'),
         (variable.is_readonly, 'r'),
         (variable.is_exported, 'x'),
     ];
@@ -87,12 +87,12 @@ pub(super) fn described(name: &str, variable: &Variable) -> String {
     };
     let value = match (&variable.elements, &variable.value) {
         (Some(elements), _) => {
-            let element = |(place, value): (&Place, &Arc<str>)| match place {
-                Place::Index(index) => format!("[{index}]={}", quoted(value)),
-                Place::Name(name) => format!("[{name}]={} ", quoted(value)),
+            let element = |(subscript, value): (&Subscript, &Arc<str>)| match subscript {
+                Subscript::Index(index) => format!("[{index}]={}", quoted(value)),
+                Subscript::Name(name) => format!("[{name}]={} ", quoted(value)),
             };
             let elements: Vec<String> = elements.iter().map(element).collect();
-            format!("=({})", elements.join(if variable.is_map { "" } else { " " }))
+            format!("=({})", elements.join(if variable.is_associative { "" } else { " " }))
         }
         (None, Some(value)) => format!("={}", quoted(value)),
         (None, None) => String::new(),

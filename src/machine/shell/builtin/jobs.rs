@@ -1,4 +1,4 @@
-//! `wait`, `jobs`, `kill %1`.
+//! Job builtins: `wait`, `jobs`, `kill %1`.
 
 use super::Outcome;
 use crate::image::Dialect;
@@ -7,13 +7,13 @@ use crate::kernel::process::HostPid;
 use crate::shell::Shell;
 use crate::shell::frame::Frame;
 use crate::shell::state::Job;
-use crate::shell::wait::describe;
+use crate::shell::wait::strsignal;
 
 impl Shell {
     pub(super) fn builtin_wait(&mut self, arguments: &[String]) -> Outcome {
-        if arguments.first().is_some_and(|word| word == "-n") {
+        if arguments.first().is_some_and(|arg| arg == "-n") {
             if self.state.dialect == Dialect::Dash {
-                return self.refuse("wait", "Illegal option -n", "", "");
+                return self.builtin_error("wait", "Illegal option -n", "", "");
             }
             return Outcome::Push(vec![Frame::WaitAny]);
         }
@@ -21,17 +21,22 @@ impl Shell {
             return Outcome::Push(vec![Frame::Wait { pids: None }]);
         }
         let mut pids = Vec::new();
-        for word in arguments {
-            match (self.job(word), word.parse()) {
+        for arg in arguments {
+            match (self.find_job(arg), arg.parse()) {
                 (Some(job), _) => pids.push(job.pid),
                 (None, Ok(pid)) => pids.push(pid),
-                (None, Err(_)) if word.starts_with('%') => {
-                    let own = format!("No such job: {word}");
-                    return self.refuse("wait", &own, &format!("{word}: no such job"), &own);
+                (None, Err(_)) if arg.starts_with('%') => {
+                    let message = format!("No such job: {arg}");
+                    return self.builtin_error("wait", &message, &format!("{arg}: no such job"), &message);
                 }
                 (None, Err(_)) => {
-                    let own = format!("Illegal number: {word}");
-                    return self.refuse("wait", &own, &format!("`{word}': not a pid or valid job spec"), &own);
+                    let message = format!("Illegal number: {arg}");
+                    return self.builtin_error(
+                        "wait",
+                        &message,
+                        &format!("`{arg}': not a pid or valid job spec"),
+                        &message,
+                    );
                 }
             }
         }
@@ -39,49 +44,49 @@ impl Shell {
     }
 
     /// The job that `%1`, `%%`, `%+`, `%-`, `%name` means.
-    fn job(&self, word: &str) -> Option<&Job> {
+    fn find_job(&self, arg: &str) -> Option<&Job> {
         let jobs = &self.state.jobs;
-        match word.strip_prefix('%')? {
-            "" | "%" | "+" => jobs.iter().rfind(|job| !job.is_known),
+        match arg.strip_prefix('%')? {
+            "" | "%" | "+" => jobs.iter().rfind(|job| !job.is_waited),
             "-" => jobs.iter().rev().nth(1),
             name => match name.parse::<usize>() {
-                Ok(number) => jobs.iter().find(|job| job.number == number && !job.is_known),
+                Ok(number) => jobs.iter().find(|job| job.number == number && !job.is_waited),
                 Err(_) => jobs.iter().find(|job| job.command.starts_with(name)),
             },
         }
     }
 
-    /// `kill`, with jobs made numbers.
+    /// `kill`, with job specs replaced by PIDs.
     pub(super) fn builtin_kill(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
-        let mut words = Vec::new();
-        for word in argv {
-            match self.job(word) {
+        let mut args = Vec::new();
+        for arg in argv {
+            match self.find_job(arg) {
                 // Without job control a job has no group of its own, which is what dash would kill.
-                Some(_) if self.state.dialect == Dialect::Dash => words.push("4294967295".to_owned()),
-                Some(job) => words.push(job.pid.to_string()),
-                None if word.starts_with('%') => {
-                    let own = format!("No such job: {word}");
-                    return self.refuse("kill", &own, &format!("{word}: no such job"), &own);
+                Some(_) if self.state.dialect == Dialect::Dash => args.push("4294967295".to_owned()),
+                Some(job) => args.push(job.pid.to_string()),
+                None if arg.starts_with('%') => {
+                    let message = format!("No such job: {arg}");
+                    return self.builtin_error("kill", &message, &format!("{arg}: no such job"), &message);
                 }
-                None => words.push(word.clone()),
+                None => args.push(arg.clone()),
             }
         }
-        self.shared_command(&words, host, kernel)
+        self.run_tool_as_builtin(&args, host, kernel)
     }
 
-    /// `jobs`, and what needs job control, which a script has not.
+    /// `jobs` and `disown`. `fg` and `bg` fail, since scripts have no job control.
     pub(super) fn builtin_jobs(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
         if argv[0] == "disown" {
             self.state.jobs.pop();
             return Outcome::status(0);
         }
         if argv[0] != "jobs" {
-            return self.refuse(&argv[0], "No current job", "no job control", "No current job");
+            return self.builtin_error(&argv[0], "No current job", "no job control", "No current job");
         }
-        self.collect(host, kernel);
-        self.state.jobs.retain(|job| !job.is_known);
-        let shows_pids = argv.iter().any(|word| word == "-l");
-        let only_pids = argv.iter().any(|word| word == "-p");
+        self.reap_children(host, kernel);
+        self.state.jobs.retain(|job| !job.is_waited);
+        let shows_pids = argv.iter().any(|arg| arg == "-l");
+        let only_pids = argv.iter().any(|arg| arg == "-p");
         let count = self.state.jobs.len();
         let mut out = String::new();
         for (index, job) in self.state.jobs.iter().enumerate() {
@@ -98,7 +103,7 @@ impl Shell {
             };
             let state = match (job.status, job.signal) {
                 (None, _) => "Running".to_owned(),
-                (_, Some(signal)) => describe(signal).to_owned(),
+                (_, Some(signal)) => strsignal(signal).to_owned(),
                 (Some(0), _) => "Done".to_owned(),
                 (Some(code), _) if self.state.dialect == Dialect::Bash => format!("Exit {code}"),
                 (Some(code), _) => format!("Done({code})"),
@@ -115,6 +120,6 @@ impl Shell {
             };
         }
         self.state.jobs.retain(|job| job.status.is_none());
-        Outcome::said(out)
+        Outcome::output(out)
     }
 }

@@ -1,4 +1,4 @@
-//! `umask` and `ulimit`.
+//! The `umask` and `ulimit` builtins.
 
 use std::sync::Arc;
 
@@ -8,8 +8,8 @@ use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::shell::Shell;
 
-/// Limits by letter, with what a container has when its runtime is containerd: most are not set, 1,048,576 open files. podlab
-/// remembers what is set; it holds nobody to it, the limits of the Pod are those that count.
+/// Option letter, label and default under containerd. Values that are set are stored but not enforced; only the Pod's limits
+/// apply.
 const LIMITS: [(char, &str, &str); 12] = [
     ('t', "time(seconds)", "unlimited"),
     ('f', "file(blocks)", "unlimited"),
@@ -29,9 +29,9 @@ impl Shell {
     /// `umask [-S] [mode]`
     pub(super) fn builtin_umask(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
         let Some(process) = kernel.sandbox.processes.get_mut(&host) else { return Outcome::status(1) };
-        let Some(mode) = arguments.iter().find(|word| *word != "-S") else {
+        let Some(mode) = arguments.iter().find(|arg| *arg != "-S") else {
             if arguments.is_empty() {
-                return Outcome::said(format!("{:04o}\n", process.umask));
+                return Outcome::output(format!("{:04o}\n", process.umask));
             }
             let letters = |shift: u16| {
                 let bits = !process.umask >> shift;
@@ -42,13 +42,13 @@ impl Shell {
             };
             let text = [('u', 6), ('g', 3), ('o', 0)]
                 .map(|(who, shift)| format!("{who}={}", letters(shift).collect::<String>()));
-            return Outcome::said(format!("{}\n", text.join(",")));
+            return Outcome::output(format!("{}\n", text.join(",")));
         };
         let changed = match u16::from_str_radix(mode, 8) {
             Ok(bits) if bits <= 0o777 => Some(bits),
             Ok(_) => None,
             Err(_) if mode.starts_with(|c: char| c.is_ascii_digit()) => None,
-            Err(_) => Some(!crate::command::permissions::changed(!process.umask & 0o777, mode) & 0o777),
+            Err(_) => Some(!crate::command::permissions::apply_mode(!process.umask & 0o777, mode) & 0o777),
         };
         match changed {
             Some(bits) => {
@@ -57,32 +57,34 @@ impl Shell {
             }
             None => {
                 let (dash, bash) = (format!("Illegal number: {mode}"), format!("{mode}: octal number out of range"));
-                self.refuse("umask", &dash, &bash, &format!("illegal mode: {mode}"))
+                self.builtin_error("umask", &dash, &bash, &format!("illegal mode: {mode}"))
             }
         }
     }
 
     /// `ulimit [-SH] [-letter [value]]`
     pub(super) fn builtin_ulimit(&mut self, arguments: &[String]) -> Outcome {
-        let letters: String = arguments.iter().filter_map(|word| word.strip_prefix('-')).collect();
+        let letters: String = arguments.iter().filter_map(|arg| arg.strip_prefix('-')).collect();
         let letter = letters.chars().find(|letter| !matches!(letter, 'S' | 'H')).unwrap_or('f');
-        let value = |shell: &Self, letter: char, own: &str| {
-            shell.state.limits.get(&letter).cloned().unwrap_or_else(|| own.to_owned())
+        let value = |shell: &Self, letter: char, default: &str| {
+            shell.state.limits.get(&letter).cloned().unwrap_or_else(|| default.to_owned())
         };
         if letter == 'a' {
-            let line = |(letter, name, own): &(char, &str, &str)| format!("{name:<20} {}\n", value(self, *letter, own));
-            return Outcome::said(LIMITS.iter().map(line).collect());
+            let line = |(letter, name, default): &(char, &str, &str)| {
+                format!("{name:<20} {}\n", value(self, *letter, default))
+            };
+            return Outcome::output(LIMITS.iter().map(line).collect());
         }
         // bash calls the number of processes -u.
         let letter = if letter == 'u' && self.state.dialect == Dialect::Bash { 'p' } else { letter };
-        let Some((_, _, own)) = LIMITS.iter().find(|(known, ..)| *known == letter) else {
-            return self.refuse_limit(letter);
+        let Some((_, _, default)) = LIMITS.iter().find(|(known, ..)| *known == letter) else {
+            return self.ulimit_option_error(letter);
         };
-        let Some(wanted) = arguments.iter().find(|word| !word.starts_with('-')) else {
-            return Outcome::said(format!("{}\n", value(self, letter, own)));
+        let Some(wanted) = arguments.iter().find(|arg| !arg.starts_with('-')) else {
+            return Outcome::output(format!("{}\n", value(self, letter, default)));
         };
         if wanted != "unlimited" && wanted.parse::<u64>().is_err() {
-            return self.refuse(
+            return self.builtin_error(
                 "ulimit",
                 "bad number",
                 &format!("{wanted}: invalid number"),
@@ -93,11 +95,11 @@ impl Shell {
         Outcome::status(0)
     }
 
-    fn refuse_limit(&self, letter: char) -> Outcome {
+    fn ulimit_option_error(&self, letter: char) -> Outcome {
         let usage = "ulimit: usage: ulimit [-SHabcdefiklmnpqrstuvxPRT] [limit]\n";
         let err = match self.state.dialect {
-            Dialect::Dash => self.state.complaint_of("ulimit", &format!("Illegal option -{letter}")),
-            Dialect::Bash => self.state.complaint_of("ulimit", &format!("-{letter}: invalid option")) + usage,
+            Dialect::Dash => self.state.format_builtin_error("ulimit", &format!("Illegal option -{letter}")),
+            Dialect::Bash => self.state.format_builtin_error("ulimit", &format!("-{letter}: invalid option")) + usage,
             Dialect::Ash => format!("ulimit: invalid option -- '{letter}'\n"),
         };
         Outcome::Done { status: if self.state.dialect == Dialect::Ash { 1 } else { 2 }, out: Vec::new(), err }

@@ -14,92 +14,82 @@ use std::sync::Arc;
 
 use super::Shell;
 use super::frame::Frame;
-use crate::command::{self, Context, INNER};
+use crate::command::{self, Context, INNER_NEWLINE};
 use crate::image::Dialect;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
-/// What a builtin led to.
+/// The result of a builtin.
 #[derive(Debug)]
 pub enum Outcome {
-    /// It is done.
     Done {
-        /// Its status.
         status: i32,
-        /// What it says.
         out: Vec<u8>,
-        /// What it says to standard error.
         err: String,
     },
-    /// It failed, and the shell ends with it.
+    /// A failure that exits the shell.
     Fatal {
-        /// The shell's status.
         status: i32,
-        /// What it says to standard error.
         err: String,
     },
-    /// It goes on with these frames, under its redirections.
+    /// Continue with these frames, under the builtin's redirections.
     Push(Vec<Frame>),
-    /// Its redirections stay (`exec > file`).
-    Keep,
-    /// The shell becomes this command.
-    Replace(Vec<String>),
+    /// `exec > file`
+    KeepRedirects,
+    /// `exec command`
+    Exec(Vec<String>),
     /// Another program is run (`command ls`).
     Run(Vec<String>),
-    /// It has changed the stack itself (`exit`, `break`, `return`).
-    Moved,
+    /// The builtin has unwound the stack itself (`exit`, `break`, `return`).
+    Unwound,
 }
 
 impl Outcome {
-    /// Done without a word.
+    /// Done, with no output.
     #[must_use]
     pub fn status(status: i32) -> Self {
         Self::Done { status, out: Vec::new(), err: String::new() }
     }
 
-    /// Done, and said this.
+    /// Success, with `out` on stdout.
     #[must_use]
-    pub fn said(out: String) -> Self {
+    pub fn output(out: String) -> Self {
         Self::Done { status: 0, out: out.into_bytes(), err: String::new() }
     }
 }
 
-/// Builtins of every family.
+/// Builtins of every dialect.
 const BUILTINS: &[&str] = &[
     ".", ":", "[", "alias", "bg", "break", "cd", "command", "continue", "echo", "eval", "exec", "exit", "export",
     "false", "fg", "getopts", "hash", "jobs", "kill", "local", "printf", "pwd", "read", "readonly", "return", "set",
     "shift", "test", "times", "trap", "true", "type", "ulimit", "umask", "unalias", "unset", "wait",
 ];
 
-/// Those that bash and busybox have as well.
+/// Builtins of bash and busybox, but not dash.
 const BASHISMS: &[&str] = &["let", "source"];
 
-/// Those that only bash has.
-const OF_BASH: &[&str] = &["builtin", "declare", "disown", "enable", "mapfile", "readarray", "shopt", "typeset"];
+const BASH_ONLY: &[&str] = &["builtin", "declare", "disown", "enable", "mapfile", "readarray", "shopt", "typeset"];
 
-/// POSIX's special builtins: outside bash, assignments before them stay, and a mistake of theirs ends the shell.
+/// POSIX special builtins. Except in bash, assignments before them persist and their errors exit the shell.
 const SPECIAL: &[&str] = &[
     ".", ":", "break", "continue", "eval", "exec", "exit", "export", "local", "readonly", "return", "set", "shift",
     "times", "trap", "unset",
 ];
 
-/// Whether a shell of this family runs `name` itself.
 #[must_use]
 pub fn is_builtin(name: &str, dialect: Dialect) -> bool {
     BUILTINS.contains(&name)
         || (dialect != Dialect::Dash && BASHISMS.contains(&name))
-        || (dialect == Dialect::Bash && OF_BASH.contains(&name))
+        || (dialect == Dialect::Bash && BASH_ONLY.contains(&name))
 }
 
-/// Whether it is one of POSIX's special builtins.
 #[must_use]
 pub fn is_special(name: &str) -> bool {
     SPECIAL.contains(&name)
 }
 
 impl Shell {
-    /// Runs a builtin.
     pub fn run_builtin(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
         let arguments = &argv[1..];
         match argv[0].as_str() {
@@ -113,8 +103,8 @@ impl Shell {
             "declare" | "typeset" => self.builtin_declare(argv),
             "eval" => self.builtin_eval(arguments),
             "exec" => {
-                let argv: Vec<String> = arguments.iter().skip_while(|word| *word == "--").cloned().collect();
-                if argv.is_empty() { Outcome::Keep } else { Outcome::Replace(argv) }
+                let argv: Vec<String> = arguments.iter().skip_while(|arg| *arg == "--").cloned().collect();
+                if argv.is_empty() { Outcome::KeepRedirects } else { Outcome::Exec(argv) }
             }
             "exit" => self.builtin_exit(arguments, host, kernel),
             "export" | "readonly" => self.builtin_export(argv),
@@ -129,33 +119,35 @@ impl Shell {
             "set" => self.builtin_set(arguments),
             "shift" => self.builtin_shift(arguments),
             "." | "source" => self.builtin_source(argv, host, kernel),
-            "times" => Outcome::said("0m0.000000s 0m0.000000s\n0m0.000000s 0m0.000000s\n".into()),
+            "times" => Outcome::output("0m0.000000s 0m0.000000s\n0m0.000000s 0m0.000000s\n".into()),
             "trap" => self.builtin_trap(arguments, host, kernel),
             "type" => self.builtin_type(arguments, host, kernel),
             "ulimit" => self.builtin_ulimit(arguments),
             "umask" => self.builtin_umask(arguments, host, kernel),
             "unset" => self.builtin_unset(arguments),
             "wait" => self.builtin_wait(arguments),
-            _ => self.shared_command(argv, host, kernel),
+            _ => self.run_tool_as_builtin(argv, host, kernel),
         }
     }
 
     /// Builtins that exist as programs too: `echo`, `printf`, `test`, `pwd`, `kill`, `true`, `false`.
-    fn shared_command(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+    fn run_tool_as_builtin(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
         let flavour = if self.state.dialect == Dialect::Ash { Flavour::Busybox } else { Flavour::Gnu };
         let env = Arc::default();
         let mut context = Context::new(kernel, host, argv, flavour, env).in_shell(self.state.dialect);
-        let status = command::instant(&mut context).unwrap_or(127);
+        let status = command::run_immediate(&mut context).unwrap_or(127);
         let (out, err) = (std::mem::take(&mut context.out), std::mem::take(&mut context.err));
         let target = context.variable.take();
         let err = String::from_utf8_lossy(&err).into_owned();
-        let complaint = |line: &str| match self.state.dialect {
+        let format_line = |line: &str| match self.state.dialect {
             Dialect::Bash if line.starts_with("usage: ") => format!("{}: {line}\n", argv[0]),
-            Dialect::Ash => self.state.complaint(line),
-            _ => self.state.complaint_of(&argv[0], line),
+            Dialect::Ash => self.state.format_error(line),
+            _ => self.state.format_builtin_error(&argv[0], line),
         };
-        let err =
-            err.split_inclusive('\n').map(|line| complaint(line.trim_end_matches('\n')).replace(INNER, "\n")).collect();
+        let err = err
+            .split_inclusive('\n')
+            .map(|line| format_line(line.trim_end_matches('\n')).replace(INNER_NEWLINE, "\n"))
+            .collect();
         if let Some(name) = target {
             // `printf -v name`
             self.state.set(&name, &String::from_utf8_lossy(&out));
@@ -164,22 +156,21 @@ impl Shell {
         Outcome::Done { status, out, err }
     }
 
-    /// A builtin will not do it; each family has its words, and outside bash a special one ends the shell.
-    fn refuse(&self, builtin: &str, dash: &str, bash: &str, ash: &str) -> Outcome {
-        let err = self.state.complaint_of(builtin, self.state.words(dash, bash, ash));
+    /// Fails with the dialect's message. Fatal for special builtins, except in bash.
+    fn builtin_error(&self, builtin: &str, dash: &str, bash: &str, ash: &str) -> Outcome {
+        let err = self.state.format_builtin_error(builtin, self.state.by_dialect(dash, bash, ash));
         if self.state.dialect != Dialect::Bash && is_special(builtin) {
             return Outcome::Fatal { status: 2, err };
         }
-        Outcome::Done { status: self.state.status_of_family(2, 1), out: Vec::new(), err }
+        Outcome::Done { status: self.state.status_by_dialect(2, 1), out: Vec::new(), err }
     }
 
-    /// A read-only variable.
-    fn refuse_change(&self, builtin: &str, name: &str) -> Outcome {
-        let own = format!("{name}: is read only");
-        let outcome = self.refuse(builtin, &own, &format!("{name}: readonly variable"), &own);
+    fn read_only_error(&self, builtin: &str, name: &str) -> Outcome {
+        let message = format!("{name}: is read only");
+        let outcome = self.builtin_error(builtin, &message, &format!("{name}: readonly variable"), &message);
         match outcome {
             Outcome::Done { out, .. } if self.state.dialect == Dialect::Bash && builtin != "local" => {
-                let err = self.state.complaint(&format!("{name}: readonly variable"));
+                let err = self.state.format_error(&format!("{name}: readonly variable"));
                 Outcome::Done { status: 1, out, err }
             }
             outcome => outcome,

@@ -1,44 +1,44 @@
-//! `read` and `mapfile`.
+//! The `read` and `mapfile` builtins.
 
 use super::Outcome;
 use crate::image::Dialect;
-use crate::image::units::parse_span;
+use crate::image::units::parse_duration;
 use crate::kernel::Kernel;
-use crate::kernel::descriptor::Read;
-use crate::kernel::process::{HostPid, Waiting};
-use crate::shell::assign::{Change, Value};
+use crate::kernel::descriptor::ReadOutcome;
+use crate::kernel::process::{HostPid, WaitReason};
+use crate::shell::assign::{ExpandedAssignment, Value};
 use crate::shell::frame::Frame;
 use crate::shell::parse::name_length;
 use crate::shell::step::Flow;
 use crate::shell::{Shell, split};
 use podlab_engine::SimTime;
 
-/// What is to be read.
+/// The options and progress of a `read` or `mapfile`.
 #[derive(Clone, Debug)]
-pub struct Request {
+pub struct ReadRequest {
     names: Vec<String>,
-    /// Whether all words, or all lines, become the elements of one list.
-    list: Option<List>,
+    /// Set when reading into an array.
+    list: Option<ArrayMode>,
     is_raw: bool,
     delimiter: u8,
     /// No more characters than this.
     limit: Option<usize>,
     descriptor: i32,
-    until: Option<SimTime>,
-    /// What has been read; a character behind a backslash is marked.
+    deadline: Option<SimTime>,
+    /// The bytes read so far, each flagged if it was backslash-escaped.
     line: Vec<(u8, bool)>,
     /// Whether the last character was a backslash that waits for the next.
     is_escaped: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum List {
+enum ArrayMode {
     Words,
-    /// Lines, with their ends unless the flag is set.
+    /// The flag strips trailing newlines (`mapfile -t`).
     Lines(bool),
 }
 
-impl Default for Request {
+impl Default for ReadRequest {
     fn default() -> Self {
         Self {
             names: Vec::new(),
@@ -47,7 +47,7 @@ impl Default for Request {
             delimiter: b'\n',
             limit: None,
             descriptor: 0,
-            until: None,
+            deadline: None,
             line: Vec::new(),
             is_escaped: false,
         }
@@ -56,18 +56,18 @@ impl Default for Request {
 
 impl Shell {
     pub(super) fn builtin_read(&mut self, arguments: &[String], now: SimTime) -> Outcome {
-        let mut request = Request::default();
-        let known = self.state.words("rp:", "rsp:t:n:N:d:u:a:ei:", "rsp:t:n:d:u:").to_owned();
+        let mut request = ReadRequest::default();
+        let known = self.state.by_dialect("rp:", "rsp:t:n:N:d:u:a:ei:", "rsp:t:n:d:u:").to_owned();
         let mut rest = arguments.iter();
-        while let Some(word) = rest.as_slice().first().filter(|word| word.len() > 1 && word.starts_with('-')) {
+        while let Some(arg) = rest.as_slice().first().filter(|arg| arg.len() > 1 && arg.starts_with('-')) {
             rest.next();
-            let mut letters = word[1..].chars();
+            let mut letters = arg[1..].chars();
             while let Some(letter) = letters.next() {
                 let Some(at) = known.find(letter).filter(|_| letter != ':') else {
-                    let own = format!("Illegal option -{letter}");
-                    return self.refuse(
+                    let message = format!("Illegal option -{letter}");
+                    return self.builtin_error(
                         "read",
-                        &own,
+                        &message,
                         &format!("-{letter}: invalid option"),
                         &format!("illegal option -{letter}"),
                     );
@@ -82,12 +82,12 @@ impl Shell {
                     letters.as_str().to_owned()
                 };
                 match letter {
-                    't' => request.until = parse_span(&value).map(|span| now + span),
+                    't' => request.deadline = parse_duration(&value).map(|duration| now + duration),
                     'n' | 'N' => request.limit = value.parse().ok(),
                     'd' => request.delimiter = value.bytes().next().unwrap_or(0),
                     'u' => request.descriptor = value.parse().unwrap_or(0),
                     'a' => {
-                        request.list = Some(List::Words);
+                        request.list = Some(ArrayMode::Words);
                         request.names = vec![value];
                     }
                     // A prompt is for terminals.
@@ -101,15 +101,15 @@ impl Shell {
         }
         if let Some(name) = request.names.iter().find(|name| name_length(name) != name.len() || name.is_empty()) {
             if self.state.dialect == Dialect::Ash {
-                let err = self.state.complaint(&format!("read: '{name}': bad variable name"));
+                let err = self.state.format_error(&format!("read: '{name}': bad variable name"));
                 return Outcome::Done { status: 1, out: Vec::new(), err };
             }
-            let own = format!("{name}: bad variable name");
-            return self.refuse("read", &own, &format!("`{name}': not a valid identifier"), "");
+            let message = format!("{name}: bad variable name");
+            return self.builtin_error("read", &message, &format!("`{name}': not a valid identifier"), "");
         }
         if request.names.is_empty() {
             if self.state.dialect == Dialect::Dash {
-                return self.refuse("read", "arg count", "", "");
+                return self.builtin_error("read", "arg count", "", "");
             }
             request.names.push("REPLY".to_owned());
         }
@@ -118,19 +118,19 @@ impl Shell {
 
     /// `mapfile [-t] [name]`
     pub(super) fn builtin_mapfile(&mut self, arguments: &[String]) -> Outcome {
-        let drops_ends = arguments.iter().any(|word| word == "-t");
-        let name = arguments.iter().find(|word| !word.starts_with('-')).map_or("MAPFILE", String::as_str).to_owned();
-        let list = Some(List::Lines(drops_ends));
-        Outcome::Push(vec![Frame::Read(Box::new(Request {
+        let strips_newlines = arguments.iter().any(|arg| arg == "-t");
+        let name = arguments.iter().find(|arg| !arg.starts_with('-')).map_or("MAPFILE", String::as_str).to_owned();
+        let list = Some(ArrayMode::Lines(strips_newlines));
+        Outcome::Push(vec![Frame::Read(Box::new(ReadRequest {
             names: vec![name],
             list,
             is_raw: true,
-            ..Request::default()
+            ..ReadRequest::default()
         }))])
     }
 
     /// Reads until the end of a line; what comes after it stays for the next reader.
-    pub fn read_goes_on(&mut self, mut request: Box<Request>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
+    pub fn step_read(&mut self, mut request: Box<ReadRequest>, host: HostPid, kernel: &mut Kernel<'_>) -> Flow {
         let process = kernel.sandbox.processes.get(&host);
         let open = process.and_then(|process| process.descriptors.get(&request.descriptor)).copied();
         let mut status = 1;
@@ -139,58 +139,63 @@ impl Shell {
                 status = 0;
                 break;
             }
-            // Little at a time: what comes after the line is given back.
+            // Small reads, because input past the line must be pushed back.
             match kernel.read(open, 128) {
-                Ok(Read::Bytes(bytes)) => {
-                    let (used, is_whole) = request.take(&bytes);
+                Ok(ReadOutcome::Bytes(bytes)) => {
+                    let (used, is_complete) = request.consume(&bytes);
                     kernel.unread(open, &bytes[used..]);
-                    if is_whole {
+                    if is_complete {
                         status = 0;
                         break;
                     }
                 }
-                Ok(Read::Wait(pipe)) => {
-                    if request.until.is_some_and(|until| until <= kernel.now) {
-                        status = self.state.status_of_family(1, 142);
+                Ok(ReadOutcome::WouldBlock(pipe)) => {
+                    if request.deadline.is_some_and(|deadline| deadline <= kernel.now) {
+                        status = self.state.status_by_dialect(1, 142);
                         break;
                     }
-                    let until = request.until;
+                    let deadline = request.deadline;
                     self.frames.push(Frame::Read(request));
-                    return Flow::BlockUntil(Waiting::Pipe(pipe), until);
+                    return Flow::BlockUntil(WaitReason::Pipe(pipe), deadline);
                 }
-                Ok(Read::End | Read::Zeros) | Err(_) => break,
+                Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => break,
             }
         }
         self.state.status = status;
-        if let Some(name) = self.give(&request) {
-            let outcome = self.refuse_change("read", &name);
+        if let Some(name) = self.assign_read_fields(&request) {
+            let outcome = self.read_only_error("read", &name);
             if let Outcome::Done { status, err, .. } = outcome {
-                Self::say_error(&err, host, kernel);
+                Self::write_stderr(&err, host, kernel);
                 self.state.status = status;
             }
         }
-        Flow::Go
+        Flow::Continue
     }
 
-    /// Spreads a line over variables: one word each, the last takes the rest. The name of one that cannot be changed.
-    fn give(&mut self, request: &Request) -> Option<String> {
+    /// Assigns one field per variable; the last takes the rest. Returns the name of a read-only variable, if it meets one.
+    fn assign_read_fields(&mut self, request: &ReadRequest) -> Option<String> {
         let separators = self.state.value("IFS").map_or(" \t\n".to_owned(), |value| value.to_string());
         let mut values = match request.list {
-            Some(List::Lines(drops_ends)) => {
+            Some(ArrayMode::Lines(strips_newlines)) => {
                 let bytes: Vec<u8> = request.line.iter().map(|(byte, _)| *byte).collect();
                 let text = String::from_utf8_lossy(&bytes).into_owned();
-                let line = |line: &str| if drops_ends { line.trim_end_matches('\n') } else { line }.to_owned();
+                let line = |line: &str| if strips_newlines { line.trim_end_matches('\n') } else { line }.to_owned();
                 text.split_inclusive('\n').map(line).collect()
             }
-            Some(List::Words) => split::words(&request.line, &separators, usize::MAX),
-            // A whole line stays as it is when nobody has asked for words.
-            None if request.names == ["REPLY"] => split::words(&request.line, "", 1),
-            None => split::words(&request.line, &separators, request.names.len()),
+            Some(ArrayMode::Words) => split::split_for_read(&request.line, &separators, usize::MAX),
+            // `REPLY` gets the line unsplit.
+            None if request.names == ["REPLY"] => split::split_for_read(&request.line, "", 1),
+            None => split::split_for_read(&request.line, &separators, request.names.len()),
         };
         if request.list.is_some() {
             let list = values.into_iter().map(|value| (None, value)).collect();
             let name = request.names[0].clone();
-            let done = self.state.apply(&Change { name, place: None, value: Value::List(list), is_append: false });
+            let done = self.state.apply(&ExpandedAssignment {
+                name,
+                subscript: None,
+                value: Value::List(list),
+                is_append: false,
+            });
             return (!done).then(|| request.names[0].clone());
         }
         values.resize(request.names.len(), String::new());
@@ -203,9 +208,9 @@ impl Shell {
     }
 }
 
-impl Request {
-    /// Takes what it needs of some bytes: how many, and whether that was all it wanted.
-    fn take(&mut self, bytes: &[u8]) -> (usize, bool) {
+impl ReadRequest {
+    /// Returns how many bytes were consumed, and whether the read is complete.
+    fn consume(&mut self, bytes: &[u8]) -> (usize, bool) {
         for (index, byte) in bytes.iter().enumerate() {
             if std::mem::take(&mut self.is_escaped) {
                 if *byte != b'\n' {
@@ -213,7 +218,7 @@ impl Request {
                 }
             } else if *byte == b'\\' && !self.is_raw {
                 self.is_escaped = true;
-            } else if *byte == self.delimiter && !matches!(self.list, Some(List::Lines(_))) {
+            } else if *byte == self.delimiter && !matches!(self.list, Some(ArrayMode::Lines(_))) {
                 return (index + 1, true);
             } else {
                 self.line.push((*byte, false));

@@ -1,21 +1,21 @@
-//! `trap`.
+//! The `trap` builtin.
 
 use super::Outcome;
 use crate::image::Dialect;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use crate::shell::Shell;
-use crate::shell::escape::quoted_always;
-use crate::shell::state::Condition;
+use crate::shell::escape::quote_always;
+use crate::shell::state::TrapCondition;
 use crate::signal::Signal;
 
 impl Shell {
     pub(super) fn builtin_trap(&mut self, arguments: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
         let arguments: Vec<&str> = arguments.iter().map(String::as_str).skip_while(|word| *word == "--").collect();
-        let Some((first, rest)) = arguments.split_first() else { return Outcome::said(self.list_traps()) };
+        let Some((first, rest)) = arguments.split_first() else { return Outcome::output(self.list_traps()) };
         // `trap TERM` and `trap - TERM` both give the default back.
         let (action, names) = match *first {
-            "-p" if self.state.dialect == Dialect::Bash => return Outcome::said(self.list_traps()),
+            "-p" if self.state.dialect == Dialect::Bash => return Outcome::output(self.list_traps()),
             "-l" if self.state.dialect != Dialect::Dash => {
                 return self.builtin_kill(&["kill".into(), "-l".into()], host, kernel);
             }
@@ -24,10 +24,10 @@ impl Shell {
             action => (Some(action), rest),
         };
         for name in names {
-            let Some(condition) = self.condition(name) else {
+            let Some(condition) = self.parse_trap_condition(name) else {
                 let err = match self.state.dialect {
                     Dialect::Dash => format!("trap: {name}: bad trap\n"),
-                    _ => self.state.complaint_of("trap", &format!("{name}: invalid signal specification")),
+                    _ => self.state.format_builtin_error("trap", &format!("{name}: invalid signal specification")),
                 };
                 return Outcome::Done { status: 1, out: Vec::new(), err };
             };
@@ -36,23 +36,23 @@ impl Shell {
         Outcome::status(0)
     }
 
-    fn condition(&self, name: &str) -> Option<Condition> {
+    fn parse_trap_condition(&self, name: &str) -> Option<TrapCondition> {
         let dialect = self.state.dialect;
         match name {
-            "EXIT" | "exit" | "0" => Some(Condition::Exit),
-            "ERR" | "err" if dialect != Dialect::Dash => Some(Condition::Err),
-            // dash knows no `SIG` in front.
+            "EXIT" | "exit" | "0" => Some(TrapCondition::Exit),
+            "ERR" | "err" if dialect != Dialect::Dash => Some(TrapCondition::Err),
+            // dash does not accept the `SIG` prefix.
             name if dialect == Dialect::Dash && name.to_ascii_uppercase().starts_with("SIG") => None,
-            name => name.parse().ok().map(Condition::Signal),
+            name => name.parse().ok().map(TrapCondition::Signal),
         }
     }
 
-    fn set_trap(&mut self, condition: Condition, action: Option<&str>, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn set_trap(&mut self, condition: TrapCondition, action: Option<&str>, host: HostPid, kernel: &mut Kernel<'_>) {
         match action {
             Some(action) => drop(self.state.traps.insert(condition, action.into())),
             None => drop(self.state.traps.remove(&condition)),
         }
-        if let Condition::Signal(signal) = condition
+        if let TrapCondition::Signal(signal) = condition
             && let Some(process) = kernel.sandbox.processes.get_mut(&host)
         {
             let is_ignored = action == Some("") && !matches!(signal, Signal::Kill | Signal::Stop);
@@ -62,17 +62,17 @@ impl Shell {
 
     fn list_traps(&self) -> String {
         let is_bash = self.state.dialect == Dialect::Bash;
-        let line = |(condition, action): (&Condition, &std::sync::Arc<str>)| {
+        let line = |(condition, action): (&TrapCondition, &std::sync::Arc<str>)| {
             let name = match condition {
-                Condition::Exit => "EXIT".to_owned(),
-                Condition::Err => "ERR".to_owned(),
-                Condition::Signal(signal) => format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name()),
+                TrapCondition::Exit => "EXIT".to_owned(),
+                TrapCondition::Err => "ERR".to_owned(),
+                TrapCondition::Signal(signal) => format!("{}{}", if is_bash { "SIG" } else { "" }, signal.short_name()),
             };
-            let action = if is_bash { format!("'{}'", action.replace('\'', "'\\''")) } else { quoted_always(action) };
+            let action = if is_bash { format!("'{}'", action.replace('\'', "'\\''")) } else { quote_always(action) };
             format!("trap -- {action} {name}\n")
         };
         let (err, rest): (Vec<_>, Vec<_>) =
-            self.state.traps.iter().partition(|(condition, _)| **condition == Condition::Err);
+            self.state.traps.iter().partition(|(condition, _)| **condition == TrapCondition::Err);
         rest.into_iter().chain(err).map(line).collect()
     }
 }

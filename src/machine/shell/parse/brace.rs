@@ -1,17 +1,17 @@
-//! `{a,b}` and `{1..3}`: one word that stands for several, in bash.
+//! bash's brace expansion: `{a,b}` and `{1..3}`.
 
 use crate::shell::ast::{Part, Word};
 
-/// A word may stand for so many; bash goes on until its memory is full.
+/// Limits the results per word; bash has no limit.
 const WORDS_MAX: usize = 10_000;
 
 /// A word with more braces than this stays as it is.
 const BRACES_MAX: usize = 16;
 
-/// A letter outside quotes, or something else.
+/// An unquoted character, or an opaque part of the word.
 #[derive(Clone, Debug)]
 enum Unit {
-    Letter(char),
+    Char(char),
     Part(Part),
 }
 
@@ -24,27 +24,27 @@ pub(super) fn expand(word: Word) -> Vec<Word> {
     let mut units = Vec::new();
     for part in word.parts {
         match part {
-            Part::Text(text) => units.extend(text.chars().map(Unit::Letter)),
+            Part::Text(text) => units.extend(text.chars().map(Unit::Char)),
             part => units.push(Unit::Part(part)),
         }
     }
     let mut found = Vec::new();
-    spread(&units, &mut found);
-    found.into_iter().map(|units| Word::of(joined(units))).collect()
+    expand_units(&units, &mut found);
+    found.into_iter().map(|units| Word::new(into_parts(units))).collect()
 }
 
-/// Expands the first pair of braces that means something, and what that leaves.
-fn spread(units: &[Unit], found: &mut Vec<Vec<Unit>>) {
+/// Expands the first valid pair of braces, then recurses into its alternatives and the rest.
+fn expand_units(units: &[Unit], found: &mut Vec<Vec<Unit>>) {
     for start in 0..units.len() {
-        if !is(&units[start], '{') {
+        if !is_char(&units[start], '{') {
             continue;
         }
         let Some((end, choices)) = choices(units, start) else { continue };
         let mut tails = Vec::new();
-        spread(&units[end + 1..], &mut tails);
+        expand_units(&units[end + 1..], &mut tails);
         for choice in choices {
             let mut inner = Vec::new();
-            spread(&choice, &mut inner);
+            expand_units(&choice, &mut inner);
             for middle in &inner {
                 for tail in &tails {
                     if found.len() < WORDS_MAX {
@@ -58,8 +58,8 @@ fn spread(units: &[Unit], found: &mut Vec<Vec<Unit>>) {
     found.push(units.to_vec());
 }
 
-fn is(unit: &Unit, letter: char) -> bool {
-    matches!(unit, Unit::Letter(found) if *found == letter)
+fn is_char(unit: &Unit, letter: char) -> bool {
+    matches!(unit, Unit::Char(found) if *found == letter)
 }
 
 /// Where the braces that open at `start` close, and what stands between their commas.
@@ -67,8 +67,8 @@ fn choices(units: &[Unit], start: usize) -> Option<(usize, Vec<Vec<Unit>>)> {
     let (mut depth, mut from, mut choices) = (0, start + 1, Vec::new());
     for (at, unit) in units.iter().enumerate().skip(start) {
         match unit {
-            Unit::Letter('{') => depth += 1,
-            Unit::Letter('}') => {
+            Unit::Char('{') => depth += 1,
+            Unit::Char('}') => {
                 depth -= 1;
                 if depth == 0 {
                     if choices.is_empty() {
@@ -78,7 +78,7 @@ fn choices(units: &[Unit], start: usize) -> Option<(usize, Vec<Vec<Unit>>)> {
                     return Some((at, choices));
                 }
             }
-            Unit::Letter(',') if depth == 1 => {
+            Unit::Char(',') if depth == 1 => {
                 choices.push(units[from..at].to_vec());
                 from = at + 1;
             }
@@ -93,7 +93,7 @@ fn sequence(units: &[Unit]) -> Option<Vec<Vec<Unit>>> {
     let text: Option<String> = units
         .iter()
         .map(|unit| match unit {
-            Unit::Letter(letter) => Some(*letter),
+            Unit::Char(letter) => Some(*letter),
             Unit::Part(_) => None,
         })
         .collect();
@@ -113,22 +113,22 @@ fn sequence(units: &[Unit]) -> Option<Vec<Vec<Unit>>> {
     let width = if is_padded(first) || is_padded(last) { first.len().max(last.len()) } else { 0 };
     let count = usize::try_from(to.abs_diff(from) / step.unsigned_abs()).unwrap_or(usize::MAX).min(WORDS_MAX);
     let step = if to < from { -step } else { step };
-    let shown = |index: usize| {
+    let format_item = |index: usize| {
         let value = from.saturating_add(step.saturating_mul(i64::try_from(index).unwrap_or(0)));
         match numbers {
             Some(_) => format!("{value:0width$}"),
             None => u8::try_from(value).map_or(String::new(), |letter| char::from(letter).to_string()),
         }
     };
-    Some((0..=count).map(|index| shown(index).chars().map(Unit::Letter).collect()).collect())
+    Some((0..=count).map(|index| format_item(index).chars().map(Unit::Char).collect()).collect())
 }
 
-fn joined(units: Vec<Unit>) -> Vec<Part> {
+fn into_parts(units: Vec<Unit>) -> Vec<Part> {
     let mut parts: Vec<Part> = Vec::new();
     for unit in units {
         match (unit, parts.last_mut()) {
-            (Unit::Letter(letter), Some(Part::Text(text))) => text.push(letter),
-            (Unit::Letter(letter), _) => parts.push(Part::Text(letter.into())),
+            (Unit::Char(letter), Some(Part::Text(text))) => text.push(letter),
+            (Unit::Char(letter), _) => parts.push(Part::Text(letter.into())),
             (Unit::Part(part), _) => parts.push(part),
         }
     }

@@ -1,13 +1,13 @@
-//! Lists, chains, pipelines, simple commands.
+//! Parsing of lists, and-or lists, pipelines, simple commands and redirections.
 
 use std::sync::{Arc, OnceLock};
 
 use super::brace;
-use super::error::Problem;
-use super::lexer::{Document, KEYWORDS, Lexeme, Token};
+use super::error::SyntaxErrorKind;
+use super::lexer::{KEYWORDS, Lexeme, PendingHeredoc, Token};
 use super::parameter::name_length;
 use super::word::Until;
-use super::{Parsed, Parser};
+use super::{ParseResult, Parser};
 use crate::image::Dialect;
 use crate::shell::ast::*;
 
@@ -16,32 +16,32 @@ const DECLARATIONS: [&str; 5] = ["export", "readonly", "local", "declare", "type
 
 impl Parser<'_> {
     /// Commands up to the end of a line.
-    pub(super) fn line_of_commands(&mut self) -> Parsed<List> {
+    pub(super) fn line_of_commands(&mut self) -> ParseResult<List> {
         let mut items = Vec::new();
         loop {
             let chain = Arc::new(self.chain()?);
             let is_background = self.take_operator("&")?;
-            let goes_on = is_background || self.take_operator(";")?;
+            let has_separator = is_background || self.take_operator(";")?;
             items.push(Item { chain, is_background });
             match self.peek()? {
-                // The newline has been used up when the next line is read, with its here-documents.
-                Token::Newline | Token::End => {
+                // Consume the newline, and its here-documents, before the next line is parsed.
+                Token::Newline | Token::Eof => {
                     self.take()?;
                     return Ok(items.into());
                 }
-                _ if goes_on => {}
+                _ if has_separator => {}
                 _ => return self.unexpected(None),
             }
         }
     }
 
     /// Commands up to something that cannot begin one; `may_be_empty` for `$( )`.
-    pub(super) fn list(&mut self, may_be_empty: bool) -> Parsed<List> {
+    pub(super) fn list(&mut self, may_be_empty: bool) -> ParseResult<List> {
         let mut items = Vec::new();
         loop {
             self.skip_newlines()?;
             let is_over = match self.peek()? {
-                Token::End => true,
+                Token::Eof => true,
                 Token::Operator(operator) => {
                     (!items.is_empty() || may_be_empty) && matches!(*operator, ")" | ";;" | ";&" | ";;&")
                 }
@@ -53,22 +53,22 @@ impl Parser<'_> {
             }
             let chain = Arc::new(self.chain()?);
             let is_background = self.take_operator("&")?;
-            let goes_on = is_background || self.take_operator(";")? || matches!(self.peek()?, Token::Newline);
+            let has_separator = is_background || self.take_operator(";")? || matches!(self.peek()?, Token::Newline);
             items.push(Item { chain, is_background });
-            if !goes_on {
+            if !has_separator {
                 return Ok(items.into());
             }
         }
     }
 
-    fn chain(&mut self) -> Parsed<Chain> {
+    fn chain(&mut self) -> ParseResult<AndOrList> {
         let first = self.pipeline()?;
         let mut rest = Vec::new();
         loop {
             let connector = match self.peek()? {
                 Token::Operator("&&") => Connector::And,
                 Token::Operator("||") => Connector::Or,
-                _ => return Ok(Chain { first, rest }),
+                _ => return Ok(AndOrList { first, rest }),
             };
             self.take()?;
             self.skip_newlines()?;
@@ -76,7 +76,7 @@ impl Parser<'_> {
         }
     }
 
-    fn pipeline(&mut self) -> Parsed<Pipeline> {
+    fn pipeline(&mut self) -> ParseResult<Pipeline> {
         let mut is_negated = false;
         let mut is_timed = false;
         loop {
@@ -91,9 +91,9 @@ impl Parser<'_> {
         // bash lets `!` and `time` stand alone.
         if self.is_bash()
             && (is_negated || is_timed)
-            && matches!(self.peek()?, Token::Newline | Token::End | Token::Operator(";"))
+            && matches!(self.peek()?, Token::Newline | Token::Eof | Token::Operator(";"))
         {
-            return Ok(Pipeline { is_negated, commands: vec![nothing()] });
+            return Ok(Pipeline { is_negated, commands: vec![true_command()] });
         }
         let mut commands = vec![self.command()?];
         loop {
@@ -103,15 +103,15 @@ impl Parser<'_> {
             }
             self.take()?;
             if both && let Some(last) = commands.pop() {
-                commands.push(with_errors(last));
+                commands.push(with_stderr_piped(last));
             }
             self.skip_newlines()?;
             commands.push(self.command()?);
         }
     }
 
-    /// A name with arguments, or a function.
-    pub(super) fn simple(&mut self) -> Parsed<Command> {
+    /// A simple command, or a function definition.
+    pub(super) fn simple(&mut self) -> ParseResult<Command> {
         let (mut assignments, mut words, mut lists) = (Vec::new(), Vec::new(), Vec::new());
         let mut redirects: Vec<Redirect> = Vec::new();
         let mut first: Option<Lexeme> = None;
@@ -123,7 +123,7 @@ impl Parser<'_> {
                     let Token::Word(word) = self.take()? else { break };
                     start = start.or(Some(word.start));
                     if words.is_empty() || declares {
-                        let assignment = self.assigned(&word)?;
+                        let assignment = self.parse_assignment(&word)?;
                         end = self.at;
                         match assignment {
                             Some(assignment) if words.is_empty() => {
@@ -131,8 +131,8 @@ impl Parser<'_> {
                                 assignments.push(assignment);
                                 continue;
                             }
-                            Some(list @ Assignment { value: Assigned::List(_), .. }) => {
-                                words.push(Word::of(vec![Part::Quoted(list.name.to_string())]));
+                            Some(list @ Assignment { value: AssignedValue::List(_), .. }) => {
+                                words.push(Word::new(vec![Part::Quoted(list.name.to_string())]));
                                 lists.push(list);
                                 continue;
                             }
@@ -146,7 +146,7 @@ impl Parser<'_> {
                         first = Some(word.clone());
                     }
                     let value = word.value.filter(|_| declares);
-                    if let (Some(value), Some(length)) = (value, word.assigns) {
+                    if let (Some(value), Some(length)) = (value, word.assignment_prefix_len) {
                         let mut parts = vec![Part::Quoted(self.text[word.start..word.start + length].to_owned())];
                         parts.extend(value.parts);
                         words.push(Word { parts, is_assignment: true });
@@ -179,23 +179,23 @@ impl Parser<'_> {
     }
 
     /// Makes a word that begins with `name=`, `name+=` or `name[i]=` an assignment; `None` when it is just a word.
-    fn assigned(&mut self, word: &Lexeme) -> Parsed<Option<Assignment>> {
-        let written = &self.text[word.start..word.end];
-        let name = &written[..name_length(written)];
-        let Some(length) = word.assigns else { return Ok(None) };
-        let is_append = written[..length].ends_with("+=");
-        let value =
-            if self.is_bash() && length == written.len() && self.rest().starts_with('(') && self.peeked.is_none() {
-                self.at += 1;
-                Assigned::List(self.elements()?)
-            } else {
-                Assigned::Text(word.value.clone().unwrap_or_default())
-            };
+    fn parse_assignment(&mut self, word: &Lexeme) -> ParseResult<Option<Assignment>> {
+        let source = &self.text[word.start..word.end];
+        let name = &source[..name_length(source)];
+        let Some(length) = word.assignment_prefix_len else { return Ok(None) };
+        let is_append = source[..length].ends_with("+=");
+        let value = if self.is_bash() && length == source.len() && self.rest().starts_with('(') && self.peeked.is_none()
+        {
+            self.at += 1;
+            AssignedValue::List(self.elements()?)
+        } else {
+            AssignedValue::Text(word.value.clone().unwrap_or_default())
+        };
         Ok(Some(Assignment { name: name.into(), subscript: word.subscript.clone(), value, is_append }))
     }
 
     /// The elements of `(a b [5]=c)`.
-    fn elements(&mut self) -> Parsed<Vec<(Option<Word>, Word)>> {
+    fn elements(&mut self) -> ParseResult<Vec<(Option<Word>, Word)>> {
         let mut elements = Vec::new();
         loop {
             self.skip_lines();
@@ -207,10 +207,10 @@ impl Parser<'_> {
                 self.at += 1;
                 return Ok(elements);
             }
-            if assigned_subscript(rest).is_some() {
-                let place = self.subscript()?;
+            if assignment_subscript_length(rest).is_some() {
+                let subscript = self.subscript()?;
                 self.at += 1;
-                elements.push((Some(place), Word::of(self.parts(Until::Blank)?)));
+                elements.push((Some(subscript), Word::new(self.parts(Until::Blank)?)));
                 continue;
             }
             let Token::Word(word) = self.peek()?.clone() else { return self.unexpected(None) };
@@ -220,38 +220,37 @@ impl Parser<'_> {
     }
 
     /// `name()`, and its body.
-    fn function_after_name(&mut self, name: &Lexeme) -> Parsed<Command> {
+    fn function_after_name(&mut self, name: &Lexeme) -> ParseResult<Command> {
         self.take()?;
         if !self.take_operator(")")? {
             return self.unexpected(Some(")"));
         }
         let name = self.text[name.start..name.end].to_owned();
         if self.dialect == Dialect::Dash && name_length(&name) != name.len() {
-            return Err(self.error(Problem::FunctionName));
+            return Err(self.error(SyntaxErrorKind::BadFunctionName));
         }
         self.function(&name)
     }
 
-    /// All redirections that stand here.
-    pub(super) fn redirects(&mut self) -> Parsed<Arc<[Redirect]>> {
+    pub(super) fn redirects(&mut self) -> ParseResult<Arc<[Redirect]>> {
         let mut redirects = Vec::new();
         while let Token::Redirect(descriptor, operator) = self.peek()? {
             let (descriptor, operator) = (*descriptor, *operator);
             self.take()?;
             let Token::Word(_) = self.peek()? else {
-                // bash ends every text with a line of its own.
-                if self.is_bash() && matches!(self.peek()?, Token::End) {
+                // bash appends a newline to every script.
+                if self.is_bash() && matches!(self.peek()?, Token::Eof) {
                     self.peeked = Some(Token::Newline);
                 }
                 return self.unexpected(None);
             };
             let Token::Word(target) = self.take()? else { break };
-            redirects.push(Redirect { descriptor, action: self.action(operator, target)? });
+            redirects.push(Redirect { descriptor, action: self.redirect_action(operator, target)? });
         }
         Ok(redirects.into())
     }
 
-    fn action(&mut self, operator: &str, target: Lexeme) -> Parsed<RedirectAction> {
+    fn redirect_action(&mut self, operator: &str, target: Lexeme) -> ParseResult<RedirectAction> {
         let Lexeme { word, plain, start, end, .. } = target;
         Ok(match operator {
             "<" => RedirectAction::Read(word),
@@ -264,13 +263,13 @@ impl Parser<'_> {
             "<<<" => {
                 let mut parts = word.parts;
                 parts.push(Part::Quoted("\n".into()));
-                RedirectAction::Text(Word::of(parts))
+                RedirectAction::HereString(Word::new(parts))
             }
             "<&" | ">&" => {
                 let is_number =
                     |text: &str| text == "-" || text.strip_suffix('-').unwrap_or(text).parse::<u32>().is_ok();
                 if self.dialect == Dialect::Dash && plain.as_deref().is_some_and(|text| !is_number(text)) {
-                    return Err(self.error(Problem::Descriptor));
+                    return Err(self.error(SyntaxErrorKind::BadDescriptor));
                 }
                 // `>& file` is bash's old way to write `&> file`.
                 if self.has_bashisms() && operator == ">&" && plain.as_deref().is_some_and(|text| !is_number(text)) {
@@ -279,16 +278,16 @@ impl Parser<'_> {
                 RedirectAction::Duplicate { is_input: operator == "<&", target: word }
             }
             _ => {
-                let written = &self.text[start..end];
+                let source = &self.text[start..end];
                 let text = Arc::new(OnceLock::new());
-                self.documents.push(Document {
+                self.pending_heredocs.push(PendingHeredoc {
                     line: self.line,
-                    end: written.replace(['\'', '"', '\\'], ""),
-                    is_quoted: written.contains(['\'', '"', '\\']),
-                    drops_tabs: operator == "<<-",
+                    delimiter: source.replace(['\'', '"', '\\'], ""),
+                    is_quoted: source.contains(['\'', '"', '\\']),
+                    strips_tabs: operator == "<<-",
                     text: Arc::clone(&text),
                 });
-                RedirectAction::Document(text)
+                RedirectAction::HereDocument(text)
             }
         })
     }
@@ -299,8 +298,8 @@ fn ends_list(word: &str) -> bool {
     matches!(word, "then" | "do" | "done" | "fi" | "else" | "elif" | "esac" | "}") && KEYWORDS.contains(&word)
 }
 
-/// How long the `[…]` is that begins a text, if an assignment follows it.
-pub(super) fn assigned_subscript(text: &str) -> Option<usize> {
+/// The length of a leading `[…]`, if `=` or `+=` follows it.
+pub(super) fn assignment_subscript_length(text: &str) -> Option<usize> {
     let mut depth = 0;
     let end = text.find(|c: char| {
         depth += i32::from(c == '[') - i32::from(c == ']');
@@ -309,9 +308,8 @@ pub(super) fn assigned_subscript(text: &str) -> Option<usize> {
     (end > 0 && (text[end..].starts_with("]=") || text[end..].starts_with("]+="))).then_some(end + 1)
 }
 
-/// A command that does nothing and succeeds.
-fn nothing() -> Command {
-    let words = vec![Word::of(vec![Part::Text("true".into())])];
+fn true_command() -> Command {
+    let words = vec![Word::new(vec![Part::Text("true".into())])];
     let none = || Arc::new([]) as Arc<[Redirect]>;
     Command::Simple(Arc::new(Simple {
         assignments: Vec::new(),
@@ -324,10 +322,10 @@ fn nothing() -> Command {
 }
 
 /// `|&`: standard error goes into the pipe as well.
-fn with_errors(command: Command) -> Command {
+fn with_stderr_piped(command: Command) -> Command {
     let both = Redirect {
         descriptor: Some(2),
-        action: RedirectAction::Duplicate { is_input: false, target: Word::of(vec![Part::Text("1".into())]) },
+        action: RedirectAction::Duplicate { is_input: false, target: Word::new(vec![Part::Text("1".into())]) },
     };
     let and_both = |redirects: &Arc<[Redirect]>| redirects.iter().cloned().chain([both.clone()]).collect();
     match command {

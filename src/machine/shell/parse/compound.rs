@@ -1,26 +1,26 @@
-//! The constructs of the language: `if`, `while`, `for`, `case`, groups, functions.
+//! Parsing of compound commands (`if`, `while`, `for`, `case`, groups) and function definitions.
 
 use std::sync::Arc;
 
-use super::error::Problem;
+use super::error::SyntaxErrorKind;
 use super::lexer::{KEYWORDS, Token};
 use super::parameter::name_length;
 use super::word::{Until, closes_together};
-use super::{Parsed, Parser};
+use super::{ParseResult, Parser};
 use crate::image::Dialect;
 use crate::shell::ast::*;
 
 impl Parser<'_> {
     /// One command of a pipeline.
-    pub(super) fn command(&mut self) -> Parsed<Command> {
-        self.deeper(Self::read_command)
+    pub(super) fn command(&mut self) -> ParseResult<Command> {
+        self.nested(Self::read_command)
     }
 
-    fn read_command(&mut self) -> Parsed<Command> {
+    fn read_command(&mut self) -> ParseResult<Command> {
         let compound = match self.peek()? {
             Token::Operator("(") => Some(self.parenthesis()?),
             Token::Word(word) => match word.plain.clone() {
-                Some(plain) => self.construct(&plain)?,
+                Some(plain) => self.keyword_command(&plain)?,
                 None => None,
             },
             _ => None,
@@ -32,7 +32,7 @@ impl Parser<'_> {
         }
     }
 
-    fn construct(&mut self, keyword: &str) -> Parsed<Option<Command>> {
+    fn keyword_command(&mut self, keyword: &str) -> ParseResult<Option<Command>> {
         let compound = match keyword {
             "if" => self.if_clause()?,
             "while" | "until" => {
@@ -60,21 +60,20 @@ impl Parser<'_> {
                 }
                 return self.function(&self.text[name.start..name.end]).map(Some);
             }
-            "select" if self.is_bash() => return Err(self.error(Problem::NotModelled("select"))),
-            "coproc" if self.is_bash() => return Err(self.error(Problem::NotModelled("coproc"))),
+            "select" if self.is_bash() => return Err(self.error(SyntaxErrorKind::NotModelled("select"))),
+            "coproc" if self.is_bash() => return Err(self.error(SyntaxErrorKind::NotModelled("coproc"))),
             keyword if KEYWORDS.contains(&keyword) && keyword != "in" => return self.unexpected(None),
             _ => return Ok(None),
         };
         Ok(Some(Command::Compound(Arc::new(compound), Arc::new([]))))
     }
 
-    /// A keyword that must come now.
-    pub(super) fn expect(&mut self, keyword: &'static str) -> Parsed<()> {
+    pub(super) fn expect(&mut self, keyword: &'static str) -> ParseResult<()> {
         if self.take_keyword(keyword)? { Ok(()) } else { self.unexpected(Some(keyword)) }
     }
 
     /// `do …; done`
-    fn body(&mut self) -> Parsed<List> {
+    fn body(&mut self) -> ParseResult<List> {
         self.expect("do")?;
         let body = self.list(false)?;
         self.expect("done")?;
@@ -82,7 +81,7 @@ impl Parser<'_> {
     }
 
     /// `( … )`, or `(( … ))` in bash.
-    fn parenthesis(&mut self) -> Parsed<Command> {
+    fn parenthesis(&mut self) -> ParseResult<Command> {
         self.take()?;
         if self.is_bash() && self.rest().starts_with('(') && closes_together(&self.rest()[1..]) {
             self.at += 1;
@@ -91,7 +90,7 @@ impl Parser<'_> {
                 return Err(self.unclosed(')'));
             }
             self.at += 2;
-            return Ok(Command::Compound(Arc::new(Compound::Arithmetic(Word::of(inner))), Arc::new([])));
+            return Ok(Command::Compound(Arc::new(Compound::Arithmetic(Word::new(inner))), Arc::new([])));
         }
         let items = self.list(false)?;
         if !self.take_operator(")")? {
@@ -100,7 +99,7 @@ impl Parser<'_> {
         Ok(Command::Compound(Arc::new(Compound::Subshell(items)), Arc::new([])))
     }
 
-    fn if_clause(&mut self) -> Parsed<Compound> {
+    fn if_clause(&mut self) -> ParseResult<Compound> {
         let mut arms = Vec::new();
         loop {
             // `if`, later `elif`.
@@ -117,18 +116,22 @@ impl Parser<'_> {
         Ok(Compound::If(arms, otherwise))
     }
 
-    fn for_clause(&mut self) -> Parsed<Compound> {
+    fn for_clause(&mut self) -> ParseResult<Compound> {
         let line = self.line;
         self.take()?;
         if self.is_bash() && matches!(self.peek()?, Token::Operator("(")) && self.rest().starts_with('(') {
-            return self.counting_loop();
+            return self.arithmetic_for();
         }
         let Token::Word(name) = self.peek()?.clone() else {
-            return if self.is_bash() { self.unexpected(None) } else { Err(self.error(Problem::LoopVariable)) };
+            return if self.is_bash() {
+                self.unexpected(None)
+            } else {
+                Err(self.error(SyntaxErrorKind::BadLoopVariable))
+            };
         };
         let name = self.text[name.start..name.end].to_owned();
         if !self.is_bash() && name_length(&name) != name.len() {
-            return Err(self.error(Problem::LoopVariable));
+            return Err(self.error(SyntaxErrorKind::BadLoopVariable));
         }
         self.take()?;
         self.skip_newlines()?;
@@ -162,7 +165,7 @@ impl Parser<'_> {
     }
 
     /// `for ((a; b; c))` is `a; while b; do …; c; done`, where `continue` does not skip `c`.
-    fn counting_loop(&mut self) -> Parsed<Compound> {
+    fn arithmetic_for(&mut self) -> ParseResult<Compound> {
         self.take()?;
         self.at += 1;
         let start = self.at;
@@ -174,10 +177,10 @@ impl Parser<'_> {
         self.at += 2;
         let pieces: Vec<&str> = inside.split(';').collect();
         let [first, condition, step] = pieces.as_slice() else {
-            return Err(self.error(Problem::NotModelled("such a for ((…))")));
+            return Err(self.error(SyntaxErrorKind::NotModelled("such a for ((…))")));
         };
-        let (first, step) = (self.calculation(first, "0")?, self.calculation(step, "0")?);
-        let condition = self.calculation(condition, "1")?;
+        let (first, step) = (self.arithmetic_command(first, "0")?, self.arithmetic_command(step, "0")?);
+        let condition = self.arithmetic_command(condition, "1")?;
         self.take_operator(";")?;
         self.skip_newlines()?;
         let body = self.body()?;
@@ -187,15 +190,15 @@ impl Parser<'_> {
         Ok(Compound::Group(items.into()))
     }
 
-    fn calculation(&mut self, text: &str, empty: &str) -> Parsed<List> {
+    fn arithmetic_command(&mut self, text: &str, empty: &str) -> ParseResult<List> {
         let text = if text.trim().is_empty() { empty } else { text };
         let mut parser = Parser::new(text, 0, self.line, self.dialect);
         parser.depth = self.depth;
-        let word = Word::of(parser.parts(Until::End)?);
+        let word = Word::new(parser.parts(Until::End)?);
         Ok(Arc::new([item(Command::Compound(Arc::new(Compound::Arithmetic(word)), Arc::new([])))]))
     }
 
-    fn case_clause(&mut self) -> Parsed<Compound> {
+    fn case_clause(&mut self) -> ParseResult<Compound> {
         self.take()?;
         let Token::Word(subject) = self.peek()?.clone() else { return self.unexpected(None) };
         self.take()?;
@@ -211,12 +214,12 @@ impl Parser<'_> {
         }
     }
 
-    fn branch(&mut self) -> Parsed<Branch> {
+    fn branch(&mut self) -> ParseResult<CaseBranch> {
         self.take_operator("(")?;
         let mut patterns = Vec::new();
         loop {
             let Token::Word(_) = self.peek()? else {
-                let expecting = if matches!(self.peek()?, Token::End) { Some(")") } else { None };
+                let expecting = if matches!(self.peek()?, Token::Eof) { Some(")") } else { None };
                 return self.unexpected(expecting);
             };
             if let Token::Word(pattern) = self.take()? {
@@ -234,24 +237,24 @@ impl Parser<'_> {
             matches!(self.peek()?, Token::Operator(";;" | ";&" | ";;&")) || self.peek_plain()? == Some("esac");
         let body = if is_empty { None } else { Some(self.list(false)?) };
         if self.peek_plain()? == Some("esac") {
-            return Ok(Branch { patterns, body, next: Next::End });
+            return Ok(CaseBranch { patterns, body, next: CaseTerminator::End });
         }
         let next = match self.peek()? {
-            Token::Operator(";;") => Next::End,
-            Token::Operator(";&") => Next::FallThrough,
-            Token::Operator(";;&") => Next::LookOn,
+            Token::Operator(";;") => CaseTerminator::End,
+            Token::Operator(";&") => CaseTerminator::FallThrough,
+            Token::Operator(";;&") => CaseTerminator::ContinueMatching,
             _ => return self.unexpected(Some(";;")),
         };
         self.take()?;
-        Ok(Branch { patterns, body, next })
+        Ok(CaseBranch { patterns, body, next })
     }
 
     /// The body of a function.
-    pub(super) fn function(&mut self, name: &str) -> Parsed<Command> {
+    pub(super) fn function(&mut self, name: &str) -> ParseResult<Command> {
         self.skip_newlines()?;
         let (body, redirects) = match self.command()? {
             Command::Compound(body, redirects) => (body, redirects),
-            // bash wants a construct, the others take any command.
+            // bash requires a compound command; the others accept any.
             command if self.dialect != Dialect::Bash => {
                 (Arc::new(Compound::Group(Arc::new([item(command)]))), Arc::new([]) as Arc<[Redirect]>)
             }
@@ -261,8 +264,8 @@ impl Parser<'_> {
     }
 }
 
-/// A command alone.
+/// Wraps a single command as a list item.
 fn item(command: Command) -> Item {
     let first = Pipeline { is_negated: false, commands: vec![command] };
-    Item { chain: Arc::new(Chain { first, rest: Vec::new() }), is_background: false }
+    Item { chain: Arc::new(AndOrList { first, rest: Vec::new() }), is_background: false }
 }

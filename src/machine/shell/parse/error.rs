@@ -1,137 +1,128 @@
-//! What a shell says when it cannot read a script.
+//! Shell syntax errors, with each dialect's messages.
 
 use crate::image::Dialect;
 
-/// Why a script could not be read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SyntaxError {
-    /// The line.
     pub line: usize,
-    /// What is wrong.
-    pub problem: Problem,
-    /// The line as it was written.
+    pub kind: SyntaxErrorKind,
+    /// The text of the offending line.
     pub source: String,
 }
 
-/// What is wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Problem {
-    /// The text ended too early; what it waited for.
-    End(Option<&'static str>),
-    /// Something else was expected here.
+pub enum SyntaxErrorKind {
+    /// With the token that was expected, if any.
+    UnexpectedEof(Option<&'static str>),
     Unexpected {
-        /// What stands here.
-        found: Found,
-        /// What should.
+        found: UnexpectedToken,
         expecting: Option<&'static str>,
     },
     /// A quote that never ends: `'`, `"`, `` ` ``, `}`, `)` for `$((`.
     Unclosed(char),
     /// `for 1 in`.
-    LoopVariable,
+    BadLoopVariable,
     /// `a-b()` in dash.
-    FunctionName,
+    BadFunctionName,
     /// `2>&x` in dash.
-    Descriptor,
-    /// Constructs in constructs in constructs.
+    BadDescriptor,
+    /// The nesting limit was exceeded.
     TooDeep,
-    /// podlab does not know it.
+    /// Valid syntax that podlab does not support.
     NotModelled(&'static str),
 }
 
-/// What was found in a place where it may not stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Found {
-    /// The end of a line.
+pub enum UnexpectedToken {
     Newline,
     /// A word, as it was written.
     Word(String),
-    /// An operator or a word that means something there.
+    /// An operator or a reserved word.
     Token(String),
     /// `>`, `<<`…
     Redirection(String),
 }
 
 impl SyntaxError {
-    /// Whether more text could mend it.
+    /// Whether more input could complete the command.
     #[must_use]
     pub fn is_incomplete(&self) -> bool {
-        matches!(self.problem, Problem::End(_) | Problem::Unclosed(_))
+        matches!(self.kind, SyntaxErrorKind::UnexpectedEof(_) | SyntaxErrorKind::Unclosed(_))
     }
 
-    /// The words of each family, without the name in front; bash says a second line.
+    /// The message without the shell's name; bash may add a second line.
     #[must_use]
-    pub fn text(&self, dialect: Dialect) -> Vec<String> {
-        if let Problem::NotModelled(what) = &self.problem {
+    pub fn message_lines(&self, dialect: Dialect) -> Vec<String> {
+        if let SyntaxErrorKind::NotModelled(what) = &self.kind {
             return vec![format!("syntax error: podlab does not model {what}")];
         }
         match dialect {
-            Dialect::Dash => vec![format!("Syntax error: {}", self.in_dash())],
-            Dialect::Ash => vec![format!("syntax error: {}", self.in_ash())],
-            Dialect::Bash => self.in_bash(),
+            Dialect::Dash => vec![format!("Syntax error: {}", self.dash_message())],
+            Dialect::Ash => vec![format!("syntax error: {}", self.ash_message())],
+            Dialect::Bash => self.bash_messages(),
         }
     }
 
-    fn in_dash(&self) -> String {
+    fn dash_message(&self) -> String {
         let unexpected = |what: String, expecting: &Option<&str>| match expecting {
             Some(expecting) => format!("{what} unexpected (expecting \"{expecting}\")"),
             None => format!("{what} unexpected"),
         };
-        match &self.problem {
-            Problem::End(expecting) => unexpected("end of file".into(), expecting),
-            Problem::Unexpected { found, expecting } => unexpected(found.plainly(), expecting),
-            Problem::Unclosed('`') => "EOF in backquote substitution".into(),
-            Problem::Unclosed('}') => "Missing '}'".into(),
-            Problem::Unclosed(')') => "Missing '))'".into(),
-            Problem::Unclosed(_) => "Unterminated quoted string".into(),
-            Problem::LoopVariable => "Bad for loop variable".into(),
-            Problem::FunctionName => "Bad function name".into(),
-            Problem::Descriptor => "Bad fd number".into(),
-            Problem::TooDeep => "nested too deeply for podlab".into(),
-            Problem::NotModelled(what) => format!("podlab does not model {what}"),
+        match &self.kind {
+            SyntaxErrorKind::UnexpectedEof(expecting) => unexpected("end of file".into(), expecting),
+            SyntaxErrorKind::Unexpected { found, expecting } => unexpected(found.description(), expecting),
+            SyntaxErrorKind::Unclosed('`') => "EOF in backquote substitution".into(),
+            SyntaxErrorKind::Unclosed('}') => "Missing '}'".into(),
+            SyntaxErrorKind::Unclosed(')') => "Missing '))'".into(),
+            SyntaxErrorKind::Unclosed(_) => "Unterminated quoted string".into(),
+            SyntaxErrorKind::BadLoopVariable => "Bad for loop variable".into(),
+            SyntaxErrorKind::BadFunctionName => "Bad function name".into(),
+            SyntaxErrorKind::BadDescriptor => "Bad fd number".into(),
+            SyntaxErrorKind::TooDeep => "nested too deeply for podlab".into(),
+            SyntaxErrorKind::NotModelled(what) => format!("podlab does not model {what}"),
         }
     }
 
-    fn in_ash(&self) -> String {
+    fn ash_message(&self) -> String {
         let unexpected = |what: String, expecting: &Option<&str>| match expecting {
             Some(expecting) => format!("unexpected {what} (expecting \"{expecting}\")"),
             None => format!("unexpected {what}"),
         };
-        match &self.problem {
-            Problem::End(expecting) => unexpected("end of file".into(), expecting),
-            Problem::Unexpected { found, expecting } => unexpected(found.plainly(), expecting),
-            Problem::Unclosed('`') => "EOF in backquote substitution".into(),
-            Problem::Unclosed('}') => "missing '}'".into(),
-            Problem::Unclosed(')') => "missing '))'".into(),
-            Problem::Unclosed(_) => "unterminated quoted string".into(),
-            Problem::LoopVariable => "bad for loop variable".into(),
-            Problem::FunctionName => "bad function name".into(),
+        match &self.kind {
+            SyntaxErrorKind::UnexpectedEof(expecting) => unexpected("end of file".into(), expecting),
+            SyntaxErrorKind::Unexpected { found, expecting } => unexpected(found.description(), expecting),
+            SyntaxErrorKind::Unclosed('`') => "EOF in backquote substitution".into(),
+            SyntaxErrorKind::Unclosed('}') => "missing '}'".into(),
+            SyntaxErrorKind::Unclosed(')') => "missing '))'".into(),
+            SyntaxErrorKind::Unclosed(_) => "unterminated quoted string".into(),
+            SyntaxErrorKind::BadLoopVariable => "bad for loop variable".into(),
+            SyntaxErrorKind::BadFunctionName => "bad function name".into(),
             _ => {
-                let mut text = self.in_dash();
+                let mut text = self.dash_message();
                 text.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
                 text
             }
         }
     }
 
-    fn in_bash(&self) -> Vec<String> {
-        match &self.problem {
-            Problem::End(_) => vec!["syntax error: unexpected end of file".into()],
-            Problem::Unexpected { found, .. } => {
+    fn bash_messages(&self) -> Vec<String> {
+        match &self.kind {
+            SyntaxErrorKind::UnexpectedEof(_) => vec!["syntax error: unexpected end of file".into()],
+            SyntaxErrorKind::Unexpected { found, .. } => {
                 vec![
                     format!("syntax error near unexpected token `{}'", found.as_written()),
                     format!("`{}'", self.source),
                 ]
             }
-            Problem::Unclosed(quote) => vec![format!("unexpected EOF while looking for matching `{quote}'")],
-            _ => vec![format!("syntax error: {}", self.in_ash())],
+            SyntaxErrorKind::Unclosed(quote) => vec![format!("unexpected EOF while looking for matching `{quote}'")],
+            _ => vec![format!("syntax error: {}", self.ash_message())],
         }
     }
 }
 
-impl Found {
+impl UnexpectedToken {
     /// As dash and busybox name it.
-    fn plainly(&self) -> String {
+    fn description(&self) -> String {
         match self {
             Self::Newline => "newline".into(),
             Self::Word(_) => "word".into(),

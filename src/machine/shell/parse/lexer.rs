@@ -1,18 +1,17 @@
-//! Tokens: operators, redirections, words; comments and here-documents.
+//! The shell lexer: operators, redirections, words, comments and here-documents.
 
 use std::sync::{Arc, OnceLock};
 
-use super::command::assigned_subscript;
-use super::error::{Found, Problem};
+use super::command::assignment_subscript_length;
+use super::error::{SyntaxErrorKind, UnexpectedToken};
 use super::parameter::name_length;
 use super::word::Until;
-use super::{Parsed, Parser};
+use super::{ParseResult, Parser};
 use crate::shell::ast::{Part, Word};
 
-/// A piece of a script.
 #[derive(Clone, Debug)]
 pub(super) enum Token {
-    End,
+    Eof,
     Newline,
     /// `;`, `&&`, `(`…
     Operator(&'static str),
@@ -21,17 +20,17 @@ pub(super) enum Token {
     Word(Lexeme),
 }
 
-/// A word and where it stands.
+/// A word and its position in the source.
 #[derive(Clone, Debug)]
 pub(super) struct Lexeme {
     pub(super) word: Word,
     /// Its text when no part of it is quoted or expanded.
     pub(super) plain: Option<String>,
-    /// How long `name=` is when it begins so.
-    pub(super) assigns: Option<usize>,
-    /// What stands in `name[…]=`.
+    /// The length of a leading `name=`.
+    pub(super) assignment_prefix_len: Option<usize>,
+    /// The subscript of `name[…]=`.
     pub(super) subscript: Option<Word>,
-    /// What stands behind `name=`.
+    /// The part after `name=`.
     pub(super) value: Option<Word>,
     pub(super) start: usize,
     pub(super) end: usize,
@@ -39,11 +38,11 @@ pub(super) struct Lexeme {
 }
 
 /// A here-document whose text has not come yet.
-pub(super) struct Document {
+pub(super) struct PendingHeredoc {
     pub(super) line: usize,
-    pub(super) end: String,
+    pub(super) delimiter: String,
     pub(super) is_quoted: bool,
-    pub(super) drops_tabs: bool,
+    pub(super) strips_tabs: bool,
     pub(super) text: Arc<OnceLock<Word>>,
 }
 
@@ -51,28 +50,26 @@ pub(super) struct Document {
 const OPERATORS: [&str; 11] = ["&&", "||", ";;&", ";;", ";&", "|&", ";", "&", "|", "(", ")"];
 const REDIRECTS: [&str; 12] = ["&>>", "&>", "<<<", "<<-", "<<", "<&", "<>", "<", ">>", ">&", ">|", ">"];
 
-/// Words that mean something where a command begins.
+/// Reserved words, recognized in command position.
 pub const KEYWORDS: [&str; 16] =
     ["!", "case", "do", "done", "elif", "else", "esac", "fi", "for", "if", "then", "until", "while", "{", "}", "in"];
 
 impl Parser<'_> {
-    /// The next token, which stays.
-    pub(super) fn peek(&mut self) -> Parsed<&Token> {
+    pub(super) fn peek(&mut self) -> ParseResult<&Token> {
         if self.peeked.is_none() {
             let token = self.read_token()?;
             self.peeked = Some(token);
         }
-        Ok(self.peeked.as_ref().unwrap_or(&Token::End))
+        Ok(self.peeked.as_ref().unwrap_or(&Token::Eof))
     }
 
-    /// The next token, which is used up.
-    pub(super) fn take(&mut self) -> Parsed<Token> {
+    pub(super) fn take(&mut self) -> ParseResult<Token> {
         self.peek()?;
-        Ok(self.peeked.take().unwrap_or(Token::End))
+        Ok(self.peeked.take().unwrap_or(Token::Eof))
     }
 
-    /// Takes an operator if it stands here.
-    pub(super) fn take_operator(&mut self, operator: &str) -> Parsed<bool> {
+    /// Consumes `operator` if it is next.
+    pub(super) fn take_operator(&mut self, operator: &str) -> ParseResult<bool> {
         let found = matches!(self.peek()?, Token::Operator(found) if *found == operator);
         if found {
             self.take()?;
@@ -80,16 +77,16 @@ impl Parser<'_> {
         Ok(found)
     }
 
-    /// The plain word that stands here.
-    pub(super) fn peek_plain(&mut self) -> Parsed<Option<&str>> {
+    /// The next token, if it is a word without quotes or expansions.
+    pub(super) fn peek_plain(&mut self) -> ParseResult<Option<&str>> {
         Ok(match self.peek()? {
             Token::Word(Lexeme { plain: Some(plain), .. }) => Some(plain),
             _ => None,
         })
     }
 
-    /// Takes a word that means something if it stands here.
-    pub(super) fn take_keyword(&mut self, keyword: &str) -> Parsed<bool> {
+    /// Consumes `keyword` if it is next.
+    pub(super) fn take_keyword(&mut self, keyword: &str) -> ParseResult<bool> {
         let found = self.peek_plain()? == Some(keyword);
         if found {
             self.take()?;
@@ -97,64 +94,64 @@ impl Parser<'_> {
         Ok(found)
     }
 
-    pub(super) fn skip_newlines(&mut self) -> Parsed<()> {
+    pub(super) fn skip_newlines(&mut self) -> ParseResult<()> {
         while let Token::Newline = self.peek()? {
             self.take()?;
         }
         Ok(())
     }
 
-    /// What stands here may not; `expecting` should.
-    pub(super) fn unexpected<T>(&mut self, expecting: Option<&'static str>) -> Parsed<T> {
+    /// Fails with a syntax error about the next token.
+    pub(super) fn unexpected<T>(&mut self, expecting: Option<&'static str>) -> ParseResult<T> {
         let token = self.peek()?.clone();
         let found = match token {
-            Token::End => {
-                let mut error = self.error(Problem::End(expecting));
-                // bash ends every text with a line of its own.
+            Token::Eof => {
+                let mut error = self.error(SyntaxErrorKind::UnexpectedEof(expecting));
+                // bash appends a newline to every script.
                 error.line += usize::from(self.is_bash() && !self.text.ends_with('\n'));
                 return Err(error);
             }
-            Token::Newline => Found::Newline,
-            Token::Operator(text) => Found::Token(text.into()),
-            Token::Redirect(_, text) => Found::Redirection(text.into()),
+            Token::Newline => UnexpectedToken::Newline,
+            Token::Operator(text) => UnexpectedToken::Token(text.into()),
+            Token::Redirect(_, text) => UnexpectedToken::Redirection(text.into()),
             Token::Word(Lexeme { plain, start, end, .. }) => match plain.filter(|it| KEYWORDS.contains(&it.as_str())) {
-                Some(keyword) => Found::Token(keyword),
-                None => Found::Word(self.text[start..end].to_owned()),
+                Some(keyword) => UnexpectedToken::Token(keyword),
+                None => UnexpectedToken::Word(self.text[start..end].to_owned()),
             },
         };
-        let mut error = self.error(Problem::Unexpected { found, expecting });
+        let mut error = self.error(SyntaxErrorKind::Unexpected { found, expecting });
         error.line -= usize::from(matches!(self.peeked, Some(Token::Newline)) && error.line > 1 && self.is_bash());
         Err(error)
     }
 
-    fn read_token(&mut self) -> Parsed<Token> {
+    fn read_token(&mut self) -> ParseResult<Token> {
         self.skip_blanks();
         let rest = self.rest();
         let Some(first) = rest.chars().next() else {
-            self.read_documents();
-            return Ok(Token::End);
+            self.read_heredocs();
+            return Ok(Token::Eof);
         };
         if first == '\n' {
             self.at += 1;
             self.line += 1;
-            self.read_documents();
+            self.read_heredocs();
             return Ok(Token::Newline);
         }
         if let Some(token) = self.redirect(rest) {
             return Ok(token);
         }
-        if let Some(operator) = OPERATORS.into_iter().find(|it| rest.starts_with(it) && self.knows_operator(it)) {
+        if let Some(operator) = OPERATORS.into_iter().find(|it| rest.starts_with(it) && self.supports_operator(it)) {
             self.at += operator.len();
             return Ok(Token::Operator(operator));
         }
         self.word().map(Token::Word)
     }
 
-    fn word(&mut self) -> Parsed<Lexeme> {
+    fn word(&mut self) -> ParseResult<Lexeme> {
         let (start, line) = (self.at, self.line);
         let length = name_length(self.rest());
         let mut subscript = None;
-        if length > 0 && self.is_bash() && assigned_subscript(&self.rest()[length..]).is_some() {
+        if length > 0 && self.is_bash() && assignment_subscript_length(&self.rest()[length..]).is_some() {
             self.at += length;
             subscript = Some(self.subscript()?);
         }
@@ -162,17 +159,17 @@ impl Parser<'_> {
         let after = &self.rest()[if subscript.is_some() { 0 } else { length }..];
         let sign = if after.starts_with('=') { 1 } else { 2 };
         let is_assigned = length > 0 && (after.starts_with('=') || (self.is_bash() && after.starts_with("+=")));
-        let assigns = is_assigned.then_some(length.max(head) + sign);
+        let assignment_prefix_len = is_assigned.then_some(length.max(head) + sign);
         let (mut parts, mut value) = (Vec::new(), None);
-        if let Some(length) = assigns {
-            // `a=~/x` begins anew behind the sign.
+        if let Some(length) = assignment_prefix_len {
+            // The value is parsed as a new word, so that `a=~/x` gets tilde expansion.
             parts.push(Part::Text(self.text[start..start + length].to_owned()));
             self.at = start + length;
             let found = self.parts(Until::Blank)?;
-            value = Some(Word::of(found.clone()));
+            value = Some(Word::new(found.clone()));
             // Only bash reads `~` in `echo a=~/x` as well.
             let plain = |part| match part {
-                Part::Home(name) if !self.is_bash() => Part::Text(format!("~{name}")),
+                Part::Tilde(name) if !self.is_bash() => Part::Text(format!("~{name}")),
                 part => part,
             };
             parts.extend(found.into_iter().map(plain));
@@ -183,14 +180,14 @@ impl Parser<'_> {
             [Part::Text(text)] => Some(text.clone()),
             _ => None,
         };
-        Ok(Lexeme { word: Word::of(parts), plain, assigns, subscript, value, start, end: self.at, line })
+        Ok(Lexeme { word: Word::new(parts), plain, assignment_prefix_len, subscript, value, start, end: self.at, line })
     }
 
-    fn knows_operator(&self, operator: &str) -> bool {
+    fn supports_operator(&self, operator: &str) -> bool {
         self.is_bash() || !matches!(operator, ";;&" | ";&" | "|&")
     }
 
-    /// Blanks, comments, and line ends behind a backslash.
+    /// Skips blanks, comments and line continuations.
     pub(super) fn skip_blanks(&mut self) {
         loop {
             let rest = self.rest();
@@ -218,44 +215,44 @@ impl Parser<'_> {
         if self.has_bashisms() && digits == 0 && (after.starts_with("<(") || after.starts_with(">(")) {
             return None;
         }
-        let knows = |operator: &str| match operator {
+        let supports = |operator: &str| match operator {
             "&>" | "&>>" => self.has_bashisms(),
             "<<<" => self.is_bash(),
             _ => true,
         };
-        let operator = REDIRECTS.into_iter().find(|operator| after.starts_with(operator) && knows(operator))?;
+        let operator = REDIRECTS.into_iter().find(|operator| after.starts_with(operator) && supports(operator))?;
         self.at += digits + operator.len();
         Some(Token::Redirect(rest[..digits].parse().ok(), operator))
     }
 
-    /// The texts of the here-documents that the line before has named.
-    fn read_documents(&mut self) {
-        for document in std::mem::take(&mut self.documents) {
+    /// Reads the bodies of the here-documents started on the previous line.
+    fn read_heredocs(&mut self) {
+        for document in std::mem::take(&mut self.pending_heredocs) {
             let (mut body, mut is_ended) = (String::new(), false);
             while !self.rest().is_empty() {
                 let line = self.rest().split_inclusive('\n').next().unwrap_or_default();
                 self.at += line.len();
                 self.line += usize::from(line.ends_with('\n'));
-                let line = if document.drops_tabs { line.trim_start_matches('\t') } else { line };
-                is_ended = line.strip_suffix('\n').unwrap_or(line) == document.end;
+                let line = if document.strips_tabs { line.trim_start_matches('\t') } else { line };
+                is_ended = line.strip_suffix('\n').unwrap_or(line) == document.delimiter;
                 if is_ended {
                     break;
                 }
                 body.push_str(line);
             }
             if !is_ended {
-                let Document { line, end, .. } = &document;
+                let PendingHeredoc { line, delimiter: end, .. } = &document;
                 let text = format!("warning: here-document at line {line} delimited by end-of-file (wanted `{end}')");
                 let last = self.line - usize::from(self.text.ends_with('\n') && self.line > 1);
                 self.warnings.push((last, text));
             }
             let word = if document.is_quoted {
-                Word::of(vec![Part::Quoted(body)])
+                Word::new(vec![Part::Quoted(body)])
             } else {
                 let mut parser = Parser::new(&body, 0, self.line, self.dialect);
                 parser.depth = self.depth;
-                // What cannot be read stays as it is.
-                Word::of(parser.parts(Until::End).unwrap_or_else(|_| vec![Part::Quoted(body.clone())]))
+                // A body that does not parse is taken literally.
+                Word::new(parser.parts(Until::End).unwrap_or_else(|_| vec![Part::Quoted(body.clone())]))
             };
             let _first = document.text.set(word);
         }

@@ -1,8 +1,8 @@
-//! Text to tree, one complete line at a time, as shells read: what stands before a mistake has run when it is met.
+//! The shell parser. Like real shells it parses one complete line at a time, so commands before a syntax error still run.
 //!
-//! Written for podlab, because no parser at hand knows the three families apart: `function f {` is a function to bash and
-//! busybox, a command to dash; `a=(1 2)` is a list to bash only; and each says in its own words what it did not expect. Models
-//! dash's `src/parser.c`, and what bash 5.2 and busybox 1.35 were seen to do.
+//! It distinguishes three dialects: `function f {` defines a function in bash and busybox but is a command in dash; `a=(1 2)`
+//! is an array only in bash; and each has its own error messages. Models dash's `src/parser.c` and the observed behaviour of
+//! bash 5.2 and busybox 1.35.
 //!
 //! Reading order: [`lexer`], [`word`], [`parameter`], [`command`], [`compound`], [`mod@test`], [`brace`], [`error`].
 
@@ -15,20 +15,19 @@ mod parameter;
 mod test;
 mod word;
 
-pub use error::{Problem, SyntaxError};
+pub use error::{SyntaxError, SyntaxErrorKind};
 pub use lexer::KEYWORDS;
 pub use parameter::name_length;
 
-use self::lexer::{Document, Token};
+use self::lexer::{PendingHeredoc, Token};
 use super::ast::List;
 use crate::image::Dialect;
 
-type Parsed<T> = Result<T, SyntaxError>;
+type ParseResult<T> = Result<T, SyntaxError>;
 
-/// How deep constructs may stand in each other. Real shells go on until their stack is full; podlab must not get there.
+/// Limits nesting so that the parser cannot overflow its stack, as real shells do.
 const DEPTH_MAX: u32 = 60;
 
-/// A script that is being read.
 pub struct Parser<'t> {
     text: &'t str,
     at: usize,
@@ -36,22 +35,22 @@ pub struct Parser<'t> {
     dialect: Dialect,
     depth: u32,
     /// Here-documents whose text begins after the line.
-    documents: Vec<Document>,
+    pending_heredocs: Vec<PendingHeredoc>,
     peeked: Option<Token>,
-    /// What bash says while it reads, and at which line.
+    /// bash's parse warnings, with their line numbers.
     pub warnings: Vec<(usize, String)>,
 }
 
 impl<'t> Parser<'t> {
-    /// Begins at a place in a text; `line` is the number of the line there.
+    /// Starts at byte offset `at`, which is on line number `line`.
     #[must_use]
     pub fn new(text: &'t str, at: usize, line: usize, dialect: Dialect) -> Self {
-        Self { text, at, line, dialect, depth: 0, documents: Vec::new(), peeked: None, warnings: Vec::new() }
+        Self { text, at, line, dialect, depth: 0, pending_heredocs: Vec::new(), peeked: None, warnings: Vec::new() }
     }
 
-    /// Where it has come to, and the number of the line there.
+    /// The byte offset and line number.
     #[must_use]
-    pub fn place(&self) -> (usize, usize) {
+    pub fn position(&self) -> (usize, usize) {
         (self.at, self.line)
     }
 
@@ -62,23 +61,20 @@ impl<'t> Parser<'t> {
     }
 
     /// The commands up to the end of the line at which they are complete; `None` at the end of the text.
-    ///
-    /// # Errors
-    /// What it did not expect.
-    pub fn next_line(&mut self) -> Parsed<Option<List>> {
+    pub fn next_line(&mut self) -> ParseResult<Option<List>> {
         while let Token::Newline = self.peek()? {
             self.take()?;
         }
-        if let Token::End = self.peek()? {
+        if let Token::Eof = self.peek()? {
             return Ok(None);
         }
         self.line_of_commands().map(Some)
     }
 
-    /// Goes one level deeper, for as long as `read` takes.
-    fn deeper<T>(&mut self, read: impl FnOnce(&mut Self) -> Parsed<T>) -> Parsed<T> {
+    /// Runs `read` one nesting level deeper.
+    fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> ParseResult<T>) -> ParseResult<T> {
         if self.depth >= DEPTH_MAX {
-            return Err(self.error(Problem::TooDeep));
+            return Err(self.error(SyntaxErrorKind::TooDeep));
         }
         self.depth += 1;
         let result = read(self);
@@ -94,16 +90,16 @@ impl<'t> Parser<'t> {
         self.dialect == Dialect::Bash
     }
 
-    /// Whether it knows what bash added and busybox took over.
+    /// Whether the bash extensions that busybox also has are enabled.
     fn has_bashisms(&self) -> bool {
         self.dialect != Dialect::Dash
     }
 
-    fn error(&self, problem: Problem) -> SyntaxError {
-        SyntaxError { line: self.line, problem, source: self.line_text() }
+    fn error(&self, kind: SyntaxErrorKind) -> SyntaxError {
+        SyntaxError { line: self.line, kind, source: self.line_text() }
     }
 
-    /// The line at which it stands.
+    /// The text of the current line.
     fn line_text(&self) -> String {
         let start = self.text[..self.at].rfind('\n').map_or(0, |end| end + 1);
         let start = if start == self.at && start > 0 && self.peeked.is_some() {
@@ -115,21 +111,19 @@ impl<'t> Parser<'t> {
     }
 }
 
-/// Reads a whole text at once; a here-document without its end waits for more.
-///
-/// # Errors
-/// What it did not expect.
-pub fn parse_more(text: &str, dialect: Dialect) -> Parsed<List> {
+/// Like [`parse`], for input that may continue: an unterminated here-document counts as incomplete.
+pub fn parse_partial(text: &str, dialect: Dialect) -> ParseResult<List> {
     let mut parser = Parser::new(text, 0, 1, dialect);
     while parser.next_line()?.is_some() {}
-    if parser.warnings.is_empty() { parse(text, dialect) } else { Err(parser.error(Problem::End(None))) }
+    if parser.warnings.is_empty() {
+        parse(text, dialect)
+    } else {
+        Err(parser.error(SyntaxErrorKind::UnexpectedEof(None)))
+    }
 }
 
-/// Reads a whole text at once.
-///
-/// # Errors
-/// What it did not expect.
-pub fn parse(text: &str, dialect: Dialect) -> Parsed<List> {
+/// Parses a whole script.
+pub fn parse(text: &str, dialect: Dialect) -> ParseResult<List> {
     let mut parser = Parser::new(text, 0, 1, dialect);
     let mut items = Vec::new();
     while let Some(line) = parser.next_line()? {

@@ -1,12 +1,12 @@
-//! `$x`, `${x…}`: what follows a dollar sign.
+//! Parsing of parameter expansions: `$x`, `${x…}`.
 
 use super::word::{Until, is_name};
-use super::{Parsed, Parser};
+use super::{ParseResult, Parser};
 use crate::shell::ast::{Colon, Extent, Name, Operation, Parameter, Part, Quotes, Word};
 
 impl Parser<'_> {
-    /// What stands behind a dollar sign; `None` when that is only a dollar sign.
-    pub(super) fn parameter(&mut self, quotes: Quotes) -> Parsed<Option<Part>> {
+    /// Parses what follows a `$`; `None` if the `$` is literal.
+    pub(super) fn parameter(&mut self, quotes: Quotes) -> ParseResult<Option<Part>> {
         let rest = self.rest();
         if rest.starts_with('{') {
             return self.braced(quotes).map(Some);
@@ -15,14 +15,14 @@ impl Parser<'_> {
         let (name, length) = if length > 0 {
             (Name::Variable(rest[..length].to_owned()), length)
         } else {
-            let Some(name) = rest.chars().next().and_then(special) else { return Ok(None) };
+            let Some(name) = rest.chars().next().and_then(special_parameter) else { return Ok(None) };
             (name, 1)
         };
         self.at += length;
         Ok(Some(Part::Parameter(Parameter { name, operation: Operation::Value }, quotes)))
     }
 
-    fn braced(&mut self, quotes: Quotes) -> Parsed<Part> {
+    fn braced(&mut self, quotes: Quotes) -> ParseResult<Part> {
         let (start, line) = (self.at, self.line);
         self.at += 1;
         let parameter = self.inside_braces(quotes)?;
@@ -33,7 +33,7 @@ impl Parser<'_> {
             self.at += 1;
             return Ok(Part::Parameter(parameter, quotes));
         }
-        // Said when the shell gets there.
+        // A bad substitution is reported on expansion, not here.
         (self.at, self.line) = (start + 1, line);
         self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace })?;
         if self.rest().is_empty() {
@@ -43,16 +43,16 @@ impl Parser<'_> {
         Ok(Part::Bad(format!("${}", &self.text[start..self.at])))
     }
 
-    /// Everything between the braces, as far as it makes sense.
-    fn inside_braces(&mut self, quotes: Quotes) -> Parsed<Option<Parameter>> {
+    /// `None` for a bad substitution.
+    fn inside_braces(&mut self, quotes: Quotes) -> ParseResult<Option<Parameter>> {
         let rest = self.rest();
-        let asks_length = rest.starts_with('#') && !rest[1..].starts_with(['}', ':', '-', '=', '+', '%', '#'])
+        let is_length = rest.starts_with('#') && !rest[1..].starts_with(['}', ':', '-', '=', '+', '%', '#'])
             || rest.starts_with("#-}")
             || rest.starts_with("##}");
         let is_indirect = self.is_bash() && rest.starts_with('!') && name_length(&rest[1..]) > 0;
-        self.at += usize::from(asks_length || is_indirect);
+        self.at += usize::from(is_length || is_indirect);
         let Some(name) = self.braced_name()? else { return Ok(None) };
-        if asks_length {
+        if is_length {
             return Ok(Some(Parameter { name, operation: Operation::Length }));
         }
         if is_indirect {
@@ -63,16 +63,16 @@ impl Parser<'_> {
         Ok(operation.map(|operation| Parameter { name, operation }))
     }
 
-    fn braced_name(&mut self) -> Parsed<Option<Name>> {
+    fn braced_name(&mut self) -> ParseResult<Option<Name>> {
         let rest = self.rest();
         let length = name_length(rest);
         if length == 0 {
             let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
-            self.at += digits.max(usize::from(rest.chars().next().and_then(special).is_some()));
+            self.at += digits.max(usize::from(rest.chars().next().and_then(special_parameter).is_some()));
             return Ok(match rest[..digits].parse() {
                 Ok(0) => Some(Name::Shell),
                 Ok(number) => Some(Name::Positional(number)),
-                Err(_) => rest.chars().next().and_then(special),
+                Err(_) => rest.chars().next().and_then(special_parameter),
             });
         }
         let name = rest[..length].to_owned();
@@ -91,17 +91,17 @@ impl Parser<'_> {
     }
 
     /// `[…]`
-    pub(super) fn subscript(&mut self) -> Parsed<Word> {
+    pub(super) fn subscript(&mut self) -> ParseResult<Word> {
         self.at += 1;
         let parts = self.parts(Until::Bracket)?;
         if !self.rest().starts_with(']') {
             return Err(self.unclosed(']'));
         }
         self.at += 1;
-        Ok(Word::of(parts))
+        Ok(Word::new(parts))
     }
 
-    fn operation(&mut self, quotes: Quotes) -> Parsed<Option<Operation>> {
+    fn operation(&mut self, quotes: Quotes) -> ParseResult<Option<Operation>> {
         let rest = self.rest();
         let take = |this: &mut Self, length: usize| this.at += length;
         let colon = if rest.starts_with(':') { Colon::With } else { Colon::Without };
@@ -124,7 +124,7 @@ impl Parser<'_> {
             Some('?') => {
                 take(self, length);
                 let word = self.operand(quotes)?;
-                Operation::Complain(colon, Some(word).filter(|word| !word.parts.is_empty()))
+                Operation::ErrorIfUnset(colon, Some(word).filter(|word| !word.parts.is_empty()))
             }
             _ if colon == Colon::With => return self.substring(),
             Some(trim @ ('#' | '%')) => {
@@ -158,26 +158,26 @@ impl Parser<'_> {
     }
 
     /// `${x:offset:length}`
-    fn substring(&mut self) -> Parsed<Option<Operation>> {
+    fn substring(&mut self) -> ParseResult<Option<Operation>> {
         if !self.has_bashisms() {
             return Ok(None);
         }
         self.at += 1;
-        let offset = Word::of(self.parts(Until::Colon)?);
+        let offset = Word::new(self.parts(Until::Colon)?);
         let mut length = None;
         if self.rest().starts_with(':') {
             self.at += 1;
-            length = Some(Word::of(self.parts(Until::QuotedBrace)?));
+            length = Some(Word::new(self.parts(Until::QuotedBrace)?));
         }
         Ok(Some(Operation::Substring(offset, length)))
     }
 
     /// `${x/pattern/replacement}`
-    fn replacement(&mut self, quotes: Quotes) -> Parsed<Operation> {
+    fn replacement(&mut self, quotes: Quotes) -> ParseResult<Operation> {
         self.at += 1;
         let mark = self.rest().chars().next().filter(|c| matches!(c, '/' | '#' | '%'));
         self.at += usize::from(mark.is_some());
-        let pattern = Word::of(self.parts(Until::Slash)?);
+        let pattern = Word::new(self.parts(Until::Slash)?);
         let mut replacement = Word::default();
         if self.rest().starts_with('/') {
             self.at += 1;
@@ -187,20 +187,20 @@ impl Parser<'_> {
         Ok(Operation::Replace { pattern, replacement, is_everywhere, anchor })
     }
 
-    /// The word behind an operator.
-    fn operand(&mut self, quotes: Quotes) -> Parsed<Word> {
-        self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace }).map(Word::of)
+    /// The word after an operator.
+    fn operand(&mut self, quotes: Quotes) -> ParseResult<Word> {
+        self.parts(if quotes == Quotes::Inside { Until::QuotedBrace } else { Until::Brace }).map(Word::new)
     }
 }
 
-/// How long the name of a variable is that begins here.
+/// The length of the variable name at the start of `text`; 0 if there is none.
 #[must_use]
 pub fn name_length(text: &str) -> usize {
     let length = text.bytes().take_while(|byte| byte.is_ascii_alphanumeric() || *byte == b'_').count();
     if is_name(&text[..length]) { length } else { 0 }
 }
 
-fn special(c: char) -> Option<Name> {
+fn special_parameter(c: char) -> Option<Name> {
     Some(match c {
         '@' => Name::Each,
         '*' => Name::Joined,

@@ -1,23 +1,23 @@
-//! `[[ … ]]`.
+//! Parsing of `[[ … ]]` conditional expressions.
 
-use super::error::Problem;
+use super::error::SyntaxErrorKind;
 use super::word::Until;
-use super::{Parsed, Parser};
+use super::{ParseResult, Parser};
 use crate::shell::ast::{Part, Test, Word};
 
 const BINARY: [&str; 15] =
     ["==", "=~", "=", "!=", "<", ">", "-eq", "-ne", "-lt", "-le", "-gt", "-ge", "-nt", "-ot", "-ef"];
 
 impl Parser<'_> {
-    /// The expression up to `]]`, which is used up.
-    pub(super) fn test(&mut self) -> Parsed<Test> {
-        let test = self.deeper(Self::test_or)?;
+    /// Parses up to and including `]]`.
+    pub(super) fn test(&mut self) -> ParseResult<Test> {
+        let test = self.nested(Self::test_or)?;
         self.skip_lines();
         if !self.take_text("]]") {
             if !self.rest().is_empty() {
                 return self.unexpected(None);
             }
-            return Err(self.error(Problem::Unclosed(']')));
+            return Err(self.error(SyntaxErrorKind::Unclosed(']')));
         }
         Ok(test)
     }
@@ -41,7 +41,7 @@ impl Parser<'_> {
         found
     }
 
-    fn test_or(&mut self) -> Parsed<Test> {
+    fn test_or(&mut self) -> ParseResult<Test> {
         let mut tests = vec![self.test_and()?];
         while self.take_text("||") {
             tests.push(self.test_and()?);
@@ -49,7 +49,7 @@ impl Parser<'_> {
         Ok(Test::Any(tests))
     }
 
-    fn test_and(&mut self) -> Parsed<Test> {
+    fn test_and(&mut self) -> ParseResult<Test> {
         let mut tests = vec![self.test_one()?];
         while self.take_text("&&") {
             tests.push(self.test_one()?);
@@ -57,12 +57,12 @@ impl Parser<'_> {
         Ok(Test::All(tests))
     }
 
-    fn test_one(&mut self) -> Parsed<Test> {
+    fn test_one(&mut self) -> ParseResult<Test> {
         if self.take_text("! ") {
-            return Ok(Test::Not(Box::new(self.deeper(Self::test_one)?)));
+            return Ok(Test::Not(Box::new(self.nested(Self::test_one)?)));
         }
         if self.take_text("(") {
-            let inner = self.deeper(Self::test_or)?;
+            let inner = self.nested(Self::test_or)?;
             if !self.take_text(")") {
                 return self.unexpected(Some(")"));
             }
@@ -83,17 +83,16 @@ impl Parser<'_> {
             |operator: &&&str| rest.starts_with(**operator) && rest[operator.len()..].starts_with([' ', '\t', '\n']);
         let Some(operator) = BINARY.iter().find(is_whole) else { return Ok(Test::Unary("-n".into(), first)) };
         self.at += operator.len();
-        let right =
-            self.test_word(if *operator == "=~" && self.is_bash() { Until::Expression } else { Until::Blank })?;
+        let right = self.test_word(if *operator == "=~" && self.is_bash() { Until::Regex } else { Until::Blank })?;
         Ok(Test::Binary((*operator).into(), first, right))
     }
 
-    fn test_word(&mut self, until: Until) -> Parsed<Word> {
+    fn test_word(&mut self, until: Until) -> ParseResult<Word> {
         self.skip_lines();
         let parts = self.parts(until)?;
         if parts.is_empty() {
             return self.unexpected(None);
         }
-        Ok(Word::of(parts))
+        Ok(Word::new(parts))
     }
 }

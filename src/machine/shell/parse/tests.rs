@@ -1,19 +1,19 @@
-//! Scripts that cannot be read, and what each family says.
+//! Tests of syntax errors in each dialect.
 
 use super::parse;
 use crate::image::Dialect;
 
-fn complaint(dialect: Dialect, script: &str) -> String {
+fn error_message(dialect: Dialect, script: &str) -> String {
     match parse(script, dialect) {
         Ok(_) => "fine".into(),
-        Err(error) => format!("{}: {}", error.line, error.text(dialect).join(" / ")),
+        Err(error) => format!("{}: {}", error.line, error.message_lines(dialect).join(" / ")),
     }
 }
 
 #[test]
-fn each_family_says_in_its_own_words_what_it_did_not_expect() {
+fn each_dialect_has_its_own_syntax_errors() {
     let all = |script: &str| {
-        [Dialect::Dash, Dialect::Bash, Dialect::Ash].map(|dialect| complaint(dialect, script)).join("\n")
+        [Dialect::Dash, Dialect::Bash, Dialect::Ash].map(|dialect| error_message(dialect, script)).join("\n")
     };
     insta::assert_snapshot!(all("while true; do echo; fi"), @r#"
     1: Syntax error: "fi" unexpected (expecting "done")
@@ -33,9 +33,9 @@ fn each_family_says_in_its_own_words_what_it_did_not_expect() {
 }
 
 #[test]
-fn what_is_nested_without_end_is_refused() {
+fn excessive_nesting_is_rejected() {
     for unit in ["(", "{ ", "$(", "${x:-", "if ", "\"$(", "$((", "while ", "f() ", "case x in x) "] {
-        assert_ne!(complaint(Dialect::Bash, &unit.repeat(5_000)), "fine", "{unit}");
-        assert_ne!(complaint(Dialect::Dash, &unit.repeat(5_000)), "fine", "{unit}");
+        assert_ne!(error_message(Dialect::Bash, &unit.repeat(5_000)), "fine", "{unit}");
+        assert_ne!(error_message(Dialect::Dash, &unit.repeat(5_000)), "fine", "{unit}");
     }
 }

@@ -1,8 +1,8 @@
-//! Words: quotes, backslashes, `$`, backquotes.
+//! Parsing of words: quotes, backslashes, `$` and backquotes.
 
-use super::error::Problem;
+use super::error::SyntaxErrorKind;
 use super::lexer::Token;
-use super::{Parsed, Parser};
+use super::{ParseResult, Parser};
 use crate::image::Dialect;
 use crate::shell::ast::{List, Part, Quotes, Word};
 use crate::shell::escape;
@@ -13,7 +13,7 @@ pub(super) enum Until {
     /// At a blank or an operator.
     Blank,
     /// At a blank, parentheses and bars being ordinary: the right side of `=~`.
-    Expression,
+    Regex,
     /// At `"`.
     Quote,
     /// At `}`, outside quotes.
@@ -33,10 +33,10 @@ pub(super) enum Until {
 }
 
 impl Until {
-    /// Whether what stands here counts as quoted.
+    /// Whether text in this context counts as quoted.
     fn quotes(self) -> Quotes {
         match self {
-            Self::Blank | Self::Expression | Self::Brace | Self::Slash => Quotes::Outside,
+            Self::Blank | Self::Regex | Self::Brace | Self::Slash => Quotes::Outside,
             _ => Quotes::Inside,
         }
     }
@@ -44,7 +44,7 @@ impl Until {
     fn is_end(self, rest: &str, open: usize) -> bool {
         match self {
             Self::Blank => rest.starts_with([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']),
-            Self::Expression => rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')')),
+            Self::Regex => rest.starts_with([' ', '\t', '\n']) || (open == 0 && rest.starts_with(')')),
             Self::Quote => rest.starts_with('"'),
             Self::Brace | Self::QuotedBrace => rest.starts_with('}'),
             Self::Slash => rest.starts_with(['/', '}']),
@@ -55,25 +55,25 @@ impl Until {
         }
     }
 
-    /// Brackets that belong together, so that an inner one does not end it.
+    /// The bracket pair that nests in this context.
     fn pair(self) -> Option<(char, char)> {
         match self {
-            Self::Expression | Self::Parentheses | Self::Colon => Some(('(', ')')),
+            Self::Regex | Self::Parentheses | Self::Colon => Some(('(', ')')),
             Self::Bracket => Some(('[', ']')),
             _ => None,
         }
     }
 }
 
-/// Parts under way, plain text being collected.
+/// Collects parts, merging adjacent text with the same quoting.
 #[derive(Default)]
-struct Parts {
+struct PartsBuilder {
     done: Vec<Part>,
     text: String,
     quotes: Option<Quotes>,
 }
 
-impl Parts {
+impl PartsBuilder {
     fn add(&mut self, text: &str, quotes: Quotes) {
         if self.quotes != Some(quotes) {
             self.finish();
@@ -96,20 +96,20 @@ impl Parts {
 }
 
 impl Parser<'_> {
-    /// The parts of a word up to its end, which stays.
-    pub(super) fn parts(&mut self, until: Until) -> Parsed<Vec<Part>> {
-        self.deeper(|this| this.read_parts(until))
+    /// Parses a word up to its terminator, which is not consumed.
+    pub(super) fn parts(&mut self, until: Until) -> ParseResult<Vec<Part>> {
+        self.nested(|this| this.read_parts(until))
     }
 
-    fn read_parts(&mut self, until: Until) -> Parsed<Vec<Part>> {
+    fn read_parts(&mut self, until: Until) -> ParseResult<Vec<Part>> {
         let quotes = until.quotes();
         let start = self.at;
-        let mut parts = Parts::default();
+        let mut parts = PartsBuilder::default();
         let mut open = 0;
         if until == Until::Blank {
             self.process_substitution(&mut parts)?;
         }
-        if matches!(until, Until::Blank | Until::Brace | Until::Expression) {
+        if matches!(until, Until::Blank | Until::Brace | Until::Regex) {
             self.tilde(&mut parts);
         }
         loop {
@@ -160,7 +160,7 @@ impl Parser<'_> {
         Ok(parts.done)
     }
 
-    fn backslash(&mut self, until: Until, parts: &mut Parts) {
+    fn backslash(&mut self, until: Until, parts: &mut PartsBuilder) {
         let rest = self.rest();
         self.at += 1;
         let Some(next) = rest[1..].chars().next() else { return parts.add("\\", Quotes::Inside) };
@@ -182,7 +182,7 @@ impl Parser<'_> {
         parts.add(next.encode_utf8(&mut [0; 4]), Quotes::Inside);
     }
 
-    fn single_quoted(&mut self) -> Parsed<&str> {
+    fn single_quoted(&mut self) -> ParseResult<&str> {
         let inside = &self.rest()[1..];
         let Some(end) = inside.find('\'') else { return Err(self.unclosed('\'')) };
         self.at += end + 2;
@@ -190,7 +190,7 @@ impl Parser<'_> {
         Ok(&inside[..end])
     }
 
-    fn double_quoted(&mut self) -> Parsed<Vec<Part>> {
+    fn double_quoted(&mut self) -> ParseResult<Vec<Part>> {
         let line = self.line;
         let inner = self.parts(Until::Quote)?;
         if !self.rest().starts_with('"') {
@@ -202,9 +202,9 @@ impl Parser<'_> {
         Ok(inner)
     }
 
-    /// Something that never ends.
+    /// The error for an unterminated quote or bracket.
     pub(super) fn unclosed(&self, quote: char) -> super::SyntaxError {
-        let mut error = self.error(Problem::Unclosed(quote));
+        let mut error = self.error(SyntaxErrorKind::Unclosed(quote));
         if !self.is_bash() {
             // dash has read all the lines by then.
             error.line += self.rest().matches('\n').count();
@@ -213,19 +213,19 @@ impl Parser<'_> {
     }
 
     /// `~`, `~/x`, `~name`.
-    fn tilde(&mut self, parts: &mut Parts) {
+    fn tilde(&mut self, parts: &mut PartsBuilder) {
         let Some(after) = self.rest().strip_prefix('~') else { return };
         let length = after.find(|c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-').unwrap_or(after.len());
         let is_whole = after[length..].is_empty()
             || after[length..].starts_with(['/', ':', ' ', '\t', '\n', ';', '&', '|', ')', '}']);
         if is_whole {
             self.at += 1 + length;
-            parts.push(Part::Home(after[..length].to_owned()));
+            parts.push(Part::Tilde(after[..length].to_owned()));
         }
     }
 
     /// `<(…)`, `>(…)`.
-    fn process_substitution(&mut self, parts: &mut Parts) -> Parsed<()> {
+    fn process_substitution(&mut self, parts: &mut PartsBuilder) -> ParseResult<()> {
         let is_input = self.rest().starts_with("<(");
         if !self.has_bashisms() || !(is_input || self.rest().starts_with(">(")) {
             return Ok(());
@@ -236,7 +236,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    fn dollar(&mut self, quotes: Quotes, parts: &mut Parts) -> Parsed<()> {
+    fn dollar(&mut self, quotes: Quotes, parts: &mut PartsBuilder) -> ParseResult<()> {
         let after = &self.rest()[1..];
         let Some(next) = after.chars().next() else {
             self.at += 1;
@@ -265,7 +265,7 @@ impl Parser<'_> {
                 self.at += end + 2;
                 parts.add(&escape::ansi_c(&inside[..end]), Quotes::Inside);
             }
-            // `$"…"` is a text to translate, and podlab speaks English.
+            // `$"…"` is locale translation, which is a no-op here.
             '"' if quotes == Quotes::Outside && self.is_bash() => self.at += 1,
             _ => {
                 self.at += 1;
@@ -279,7 +279,7 @@ impl Parser<'_> {
     }
 
     /// `$((…))`; `None` when it turns out to be `$( (…) )`.
-    fn arithmetic(&mut self, quotes: Quotes) -> Parsed<Option<Part>> {
+    fn arithmetic(&mut self, quotes: Quotes) -> ParseResult<Option<Part>> {
         if self.is_bash() && !closes_together(&self.rest()[3..]) {
             return Ok(None);
         }
@@ -291,13 +291,13 @@ impl Parser<'_> {
             return Err(if self.is_bash() { super::SyntaxError { line, ..error } } else { error });
         }
         self.at += 2;
-        Ok(Some(Part::Arithmetic(Word::of(inner), quotes)))
+        Ok(Some(Part::Arithmetic(Word::new(inner), quotes)))
     }
 
-    /// The commands up to a closing parenthesis, which is used up.
-    pub(super) fn inner_list(&mut self) -> Parsed<List> {
-        let outer = (std::mem::take(&mut self.documents), self.peeked.take());
-        let list = self.deeper(|this| {
+    /// Parses commands up to and including a closing parenthesis.
+    pub(super) fn inner_list(&mut self) -> ParseResult<List> {
+        let outer = (std::mem::take(&mut self.pending_heredocs), self.peeked.take());
+        let list = self.nested(|this| {
             let list = this.list(true)?;
             if !this.take_operator(")")? {
                 return this.unexpected(Some(")"));
@@ -305,16 +305,16 @@ impl Parser<'_> {
             Ok(list)
         });
         let list = list.map_err(|mut error| {
-            if self.is_bash() && matches!(error.problem, Problem::End(_)) {
-                error.problem = Problem::Unclosed(')');
+            if self.is_bash() && matches!(error.kind, SyntaxErrorKind::UnexpectedEof(_)) {
+                error.kind = SyntaxErrorKind::Unclosed(')');
             }
             error
         })?;
-        (self.documents, self.peeked) = outer;
+        (self.pending_heredocs, self.peeked) = outer;
         Ok(list)
     }
 
-    fn backquoted(&mut self, quotes: Quotes, until: Until) -> Parsed<Part> {
+    fn backquoted(&mut self, quotes: Quotes, until: Until) -> ParseResult<Part> {
         let inside = &self.rest()[1..];
         let mut is_escaped = false;
         let end = inside.find(|c: char| {
@@ -323,11 +323,11 @@ impl Parser<'_> {
             is_end
         });
         let Some(end) = end else { return Err(self.unclosed('`')) };
-        let text = escape::backquoted(&inside[..end], quotes == Quotes::Inside && until != Until::End);
+        let text = escape::unescape_backquoted(&inside[..end], quotes == Quotes::Inside && until != Until::End);
         let mut parser = Parser::new(&text, 0, self.line, self.dialect);
         parser.depth = self.depth;
-        let list = parser.deeper(|parser| parser.list(true))?;
-        if !matches!(parser.peek()?, Token::End) {
+        let list = parser.nested(|parser| parser.list(true))?;
+        if !matches!(parser.peek()?, Token::Eof) {
             return parser.unexpected(None);
         }
         self.at += end + 2;
@@ -341,7 +341,7 @@ fn follows_assignment(before: &str) -> bool {
     before.ends_with('=')
 }
 
-/// Whether the parentheses that have just been opened twice are closed together.
+/// Whether the `((` just read is closed by `))`, rather than by two separate parentheses.
 pub(super) fn closes_together(text: &str) -> bool {
     let mut depth = 1;
     let end = text.find(|c: char| {

@@ -1,4 +1,4 @@
-//! Addresses and ranges of them. Source: `ip.go`, `cidr.go`; Go's `net/netip`.
+//! The CEL IP and CIDR libraries. Source: `ip.go`, `cidr.go`; Go's `net/netip`.
 
 use std::net::{IpAddr, Ipv4Addr};
 
@@ -6,11 +6,10 @@ use ::cel::common::types::{CelBool, CelInt, CelString};
 use ::cel::{DeclarationError, Env, ExecutionError, add_member_overload, add_overload};
 use ipnet::IpNet;
 
-/// An address as CEL holds it.
 #[derive(Clone, Debug, PartialEq)]
 struct Ip(IpAddr);
 
-/// A range as CEL holds it, with what stands behind its prefix.
+/// A CIDR that keeps its host bits.
 #[derive(Clone, Debug, PartialEq)]
 struct Cidr(IpNet);
 
@@ -57,19 +56,19 @@ fn parse_ip(text: &str) -> Result<Ip, String> {
             "IP Address {text:?} parse error during conversion from string: ParseAddr({text:?}): unable to parse IP"
         )
     })?;
-    refuse_mapped(text, address).map(|()| Ip(address))
+    reject_ipv4_mapped(text, address).map(|()| Ip(address))
 }
 
 fn parse_cidr(text: &str) -> Result<Cidr, String> {
     let range: IpNet = text.parse().map_err(|_| {
-        let began = "network address parse error during conversion from string: ";
-        format!("{began}{began}netip.ParsePrefix({text:?}): bad prefix")
+        let prefix = "network address parse error during conversion from string: ";
+        format!("{prefix}{prefix}netip.ParsePrefix({text:?}): bad prefix")
     })?;
-    refuse_mapped(text, range.addr()).map(|()| Cidr(range))
+    reject_ipv4_mapped(text, range.addr()).map(|()| Cidr(range))
 }
 
-/// `::ffff:1.2.3.4` is neither one nor the other.
-fn refuse_mapped(text: &str, address: IpAddr) -> Result<(), String> {
+/// Addresses such as `::ffff:1.2.3.4` have an ambiguous family.
+fn reject_ipv4_mapped(text: &str, address: IpAddr) -> Result<(), String> {
     let is_mapped = matches!(address, IpAddr::V6(address) if address.to_ipv4_mapped().is_some());
     if is_mapped { Err(format!("IPv4-mapped IPv6 address {text:?} is not allowed")) } else { Ok(()) }
 }

@@ -1,4 +1,4 @@
-//! The rules for texts that Kubernetes has names for. Source: `format.go`.
+//! The CEL format library: named string validators. Source: `format.go`.
 
 use std::sync::LazyLock;
 
@@ -14,30 +14,30 @@ use super::urls;
 use crate::cel::value::{self, List};
 use crate::names;
 
-/// A rule by its place in [`RULES`].
+/// An index into [`RULES`].
 #[derive(Clone, Debug, PartialEq)]
 struct Format(usize);
 
 opaque!(Format, "kubernetes.NamedFormat");
 
-/// What is wrong with a text, if anything.
+/// Returns the validation errors of a string.
 type Check = fn(&str) -> Vec<String>;
 
-/// Every rule with the call that gives it.
+/// Name, CEL constructor and validator of each format.
 const RULES: [(&str, Function, Check); 13] = [
     ("dns1123Label", constant::<0>, names::dns1123_label),
     ("dns1123Subdomain", constant::<1>, names::dns1123_subdomain),
     ("dns1035Label", constant::<2>, names::dns1035_label),
     ("qualifiedName", constant::<3>, names::label_key),
-    ("dns1123LabelPrefix", constant::<4>, |text| names::dns1123_label(&names::without_trailing_dash(text))),
-    ("dns1123SubdomainPrefix", constant::<5>, |text| names::dns1123_subdomain(&names::without_trailing_dash(text))),
-    ("dns1035LabelPrefix", constant::<6>, |text| names::dns1035_label(&names::without_trailing_dash(text))),
+    ("dns1123LabelPrefix", constant::<4>, |text| names::dns1123_label(&names::mask_trailing_dash(text))),
+    ("dns1123SubdomainPrefix", constant::<5>, |text| names::dns1123_subdomain(&names::mask_trailing_dash(text))),
+    ("dns1035LabelPrefix", constant::<6>, |text| names::dns1035_label(&names::mask_trailing_dash(text))),
     ("labelValue", constant::<7>, names::label_value),
-    ("uri", constant::<8>, |text| urls::fault(text).into_iter().collect()),
-    ("uuid", constant::<9>, |text| unless(is_uuid(text), "does not match the UUID format")),
-    ("byte", constant::<10>, |text| unless(STANDARD.decode(text).is_ok(), "invalid base64")),
-    ("date", constant::<11>, |text| unless(text.parse::<jiff::civil::Date>().is_ok(), "invalid date")),
-    ("datetime", constant::<12>, |text| unless(text.parse::<jiff::Timestamp>().is_ok(), "invalid datetime")),
+    ("uri", constant::<8>, |text| urls::parse_error(text).into_iter().collect()),
+    ("uuid", constant::<9>, |text| require(is_uuid(text), "does not match the UUID format")),
+    ("byte", constant::<10>, |text| require(STANDARD.decode(text).is_ok(), "invalid base64")),
+    ("date", constant::<11>, |text| require(text.parse::<jiff::civil::Date>().is_ok(), "invalid date")),
+    ("datetime", constant::<12>, |text| require(text.parse::<jiff::Timestamp>().is_ok(), "invalid datetime")),
 ];
 
 pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
@@ -49,25 +49,25 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     add_member_overload!(env, fn validate: (Format, CelString) -> CelOptional)
 }
 
-fn constant<'b, 'v, const PLACE: usize>(_: Vec<CowVal<'b, 'v>>) -> Result<CowVal<'b, 'v>, ExecutionError> {
-    Ok(CowVal::owned(Format(PLACE)))
+fn constant<'b, 'v, const INDEX: usize>(_: Vec<CowVal<'b, 'v>>) -> Result<CowVal<'b, 'v>, ExecutionError> {
+    Ok(CowVal::owned(Format(INDEX)))
 }
 
 fn named(name: &CelString<'_>) -> CelOptional<'static> {
-    let place = RULES.iter().position(|(known, ..)| *known == name.inner());
-    place.map_or_else(CelOptional::none, |place| CelOptional::of(Box::new(Format(place))))
+    let index = RULES.iter().position(|(known, ..)| *known == name.inner());
+    index.map_or_else(CelOptional::none, |index| CelOptional::of(Box::new(Format(index))))
 }
 
 fn validate(format: &Format, text: &CelString<'_>) -> CelOptional<'static> {
-    let faults = RULES.get(format.0).map(|(_, _, check)| check(text.inner())).unwrap_or_default();
-    if faults.is_empty() {
+    let errors = RULES.get(format.0).map(|(_, _, check)| check(text.inner())).unwrap_or_default();
+    if errors.is_empty() {
         return CelOptional::none();
     }
-    CelOptional::of(Box::new(List::of(faults.into_iter().map(value::text))))
+    CelOptional::of(Box::new(List::new(errors.into_iter().map(value::text))))
 }
 
-fn unless(is_fine: bool, fault: &str) -> Vec<String> {
-    if is_fine { Vec::new() } else { vec![fault.to_owned()] }
+fn require(is_valid: bool, message: &str) -> Vec<String> {
+    if is_valid { Vec::new() } else { vec![message.to_owned()] }
 }
 
 fn is_uuid(text: &str) -> bool {

@@ -1,4 +1,4 @@
-//! Keys of JSON patches. Source: `jsonpatch.go`.
+//! The CEL function `jsonpatch.escapeKey`. Source: `jsonpatch.go`.
 
 use ::cel::common::types::CelString;
 use ::cel::{DeclarationError, Env, add_overload};

@@ -1,4 +1,4 @@
-//! What Kubernetes adds for lists. Source: `lists.go`.
+//! The Kubernetes CEL list library. Source: `lists.go`.
 
 use std::cmp::Ordering;
 
@@ -8,7 +8,7 @@ use ::cel::{DeclarationError, Env, ExecutionError};
 
 use super::elements;
 
-type Answer<'b, 'v> = Result<CowVal<'b, 'v>, ExecutionError>;
+type CallResult<'b, 'v> = Result<CowVal<'b, 'v>, ExecutionError>;
 
 pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     env.add_member_overload("isSorted", "list_is_sorted", LIST_TYPE, vec![], is_sorted)?;
@@ -27,8 +27,8 @@ fn compare(one: &dyn Val, other: &dyn Val, function: &str) -> Result<Ordering, E
     one.as_comparer().ok_or_else(|| no_overload(function))?.compare(other)
 }
 
-fn is_sorted<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    for pair in elements(&*given[0]).windows(2) {
+fn is_sorted<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    for pair in elements(&*args[0]).windows(2) {
         if compare(pair[0], pair[1], "isSorted")?.is_gt() {
             return Ok(CowVal::owned(CelBool::from(false)));
         }
@@ -36,9 +36,9 @@ fn is_sorted<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
     Ok(CowVal::owned(CelBool::from(true)))
 }
 
-fn sum<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
+fn sum<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
     let mut total: Option<Box<dyn Val + 'v>> = None;
-    for element in elements(&*given[0]) {
+    for element in elements(&*args[0]) {
         if !matches!(element.get_type().kind(), Kind::Int | Kind::UInt | Kind::Double) {
             return Err(no_overload("sum"));
         }
@@ -50,36 +50,36 @@ fn sum<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
     Ok(CowVal::Owned(total.unwrap_or_else(|| Box::new(CelInt::from(0)))))
 }
 
-fn min<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    extreme("min", Ordering::Less, &*given[0])
+fn min<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    extreme("min", Ordering::Less, &*args[0])
 }
 
-fn max<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    extreme("max", Ordering::Greater, &*given[0])
+fn max<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    extreme("max", Ordering::Greater, &*args[0])
 }
 
-/// The first of the elements that stand on this side of all others.
-fn extreme<'b, 'v>(function: &str, side: Ordering, list: &(dyn Val + 'v)) -> Answer<'b, 'v> {
+/// The first minimum (`side` is `Less`) or maximum (`Greater`).
+fn extreme<'b, 'v>(function: &str, side: Ordering, list: &(dyn Val + 'v)) -> CallResult<'b, 'v> {
     let mut best: Option<&(dyn Val + 'v)> = None;
     for element in elements(list) {
         if best.map_or(Ok(side), |best| compare(element, best, function))? == side {
             best = Some(element);
         }
     }
-    let told = || ExecutionError::function_error(function, format!("{function} called on empty list"));
-    best.map(|best| CowVal::Owned(best.clone_as_boxed())).ok_or_else(told)
+    let empty_error = || ExecutionError::function_error(function, format!("{function} called on empty list"));
+    best.map(|best| CowVal::Owned(best.clone_as_boxed())).ok_or_else(empty_error)
 }
 
-fn index_of<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    let place = elements(&*given[0]).iter().position(|element| element.equals(&*given[1]));
-    Ok(place_or_none(place))
+fn index_of<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    let index = elements(&*args[0]).iter().position(|element| element.equals(&*args[1]));
+    Ok(index_or_minus_one(index))
 }
 
-fn last_index_of<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    let place = elements(&*given[0]).iter().rposition(|element| element.equals(&*given[1]));
-    Ok(place_or_none(place))
+fn last_index_of<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    let index = elements(&*args[0]).iter().rposition(|element| element.equals(&*args[1]));
+    Ok(index_or_minus_one(index))
 }
 
-fn place_or_none<'b, 'v>(place: Option<usize>) -> CowVal<'b, 'v> {
-    CowVal::owned(CelInt::from(place.and_then(|place| i64::try_from(place).ok()).unwrap_or(-1)))
+fn index_or_minus_one<'b, 'v>(index: Option<usize>) -> CowVal<'b, 'v> {
+    CowVal::owned(CelInt::from(index.and_then(|index| i64::try_from(index).ok()).unwrap_or(-1)))
 }

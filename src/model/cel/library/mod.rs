@@ -2,7 +2,7 @@
 //!
 //! Source: `apiserver/pkg/cel/library`.
 
-/// Makes a Rust type a value of CEL that only its own functions can handle.
+/// Implements an opaque CEL type for a Rust type.
 macro_rules! opaque {
     ($type:ty, $name:literal) => {
         impl ::cel::common::value::Val for $type {
@@ -48,7 +48,6 @@ use ::cel::common::types::CelInt;
 use ::cel::common::value::Val;
 use ::cel::{DeclarationError, Env};
 
-/// Declares them all.
 pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     for library in [
         addresses::declare,
@@ -66,7 +65,7 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     Ok(())
 }
 
-/// The elements of a list, of whatever kind.
+/// The elements of any list implementation.
 fn elements<'b, 'v>(list: &'b (dyn Val + 'v)) -> Vec<&'b (dyn Val + 'v)> {
     let mut elements = Vec::new();
     if let Some(list) = list.as_iterable() {
@@ -78,7 +77,7 @@ fn elements<'b, 'v>(list: &'b (dyn Val + 'v)) -> Vec<&'b (dyn Val + 'v)> {
     elements
 }
 
-/// An order as `compareTo` tells it.
+/// The result of `compareTo`: -1, 0 or 1.
 fn sign(order: Ordering) -> CelInt {
     CelInt::from(order as i64)
 }

@@ -1,11 +1,11 @@
-//! Quantities. Source: `quantity.go`.
+//! The CEL quantity library. Source: `quantity.go`.
 
 use ::cel::common::types::{CelBool, CelDouble, CelInt, CelString};
 use ::cel::{DeclarationError, Env, ExecutionError, add_member_overload, add_overload};
 
 use crate::Quantity;
 
-/// An amount as CEL holds it.
+/// A [`Quantity`] as a CEL value.
 #[derive(Clone, Debug, PartialEq)]
 struct Amount(Quantity);
 
@@ -28,8 +28,9 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn quantity(text: &CelString<'_>) -> Result<Amount, ExecutionError> {
-    let told = |error: crate::quantity::QuantityError| ExecutionError::function_error("quantity", error.to_string());
-    Quantity::parse(text.inner()).map(Amount).map_err(told)
+    let to_error =
+        |error: crate::quantity::QuantityError| ExecutionError::function_error("quantity", error.to_string());
+    Quantity::parse(text.inner()).map(Amount).map_err(to_error)
 }
 
 fn is_quantity(text: &CelString<'_>) -> CelBool {
@@ -45,8 +46,8 @@ fn is_integer(amount: &Amount) -> CelBool {
 }
 
 fn as_integer(amount: &Amount) -> Result<CelInt, ExecutionError> {
-    let told = || ExecutionError::function_error("asInteger", "cannot convert value to integer");
-    is_whole(amount).then(|| CelInt::from(amount.0.value())).ok_or_else(told)
+    let to_error = || ExecutionError::function_error("asInteger", "cannot convert value to integer");
+    is_whole(amount).then(|| CelInt::from(amount.0.value())).ok_or_else(to_error)
 }
 
 fn as_approximate_float(amount: &Amount) -> CelDouble {

@@ -1,4 +1,4 @@
-//! `matches`, `find`, `findAll`. Source: `regex.go`, and cel-go's own `matches`.
+//! The CEL regex functions `matches`, `find` and `findAll`. Source: `regex.go`, and cel-go's own `matches`.
 
 use ::cel::common::types::{CelBool, CelInt, CelString};
 use ::cel::{DeclarationError, Env, ExecutionError, add_member_overload, add_overload};
@@ -15,8 +15,8 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn compile(pattern: &CelString<'_>) -> Result<Regex, ExecutionError> {
-    let told = |error| ExecutionError::function_error("matches", format!("error parsing regexp: {error}"));
-    Regex::new(pattern.inner()).map_err(told)
+    let to_error = |error| ExecutionError::function_error("matches", format!("error parsing regexp: {error}"));
+    Regex::new(pattern.inner()).map_err(to_error)
 }
 
 fn matches(text: &CelString<'_>, pattern: &CelString<'_>) -> Result<CelBool, ExecutionError> {
@@ -32,9 +32,9 @@ fn find_all(text: &CelString<'_>, pattern: &CelString<'_>) -> Result<List, Execu
     find_some(text, pattern, &CelInt::from(-1))
 }
 
-/// At most so many; all of them when the number is negative.
-fn find_some(text: &CelString<'_>, pattern: &CelString<'_>, most: &CelInt) -> Result<List, ExecutionError> {
-    let most = usize::try_from(*most.inner()).unwrap_or(usize::MAX);
+/// Returns at most `limit` matches, or all if it is negative.
+fn find_some(text: &CelString<'_>, pattern: &CelString<'_>, limit: &CelInt) -> Result<List, ExecutionError> {
+    let limit = usize::try_from(*limit.inner()).unwrap_or(usize::MAX);
     let expression = compile(pattern)?;
-    Ok(List::of(expression.find_iter(text.inner()).take(most).map(|found| value::text(found.as_str()))))
+    Ok(List::new(expression.find_iter(text.inner()).take(limit).map(|found| value::text(found.as_str()))))
 }

@@ -1,9 +1,8 @@
-//! Versions. Source: `semverlib.go`.
+//! The CEL semantic version library. Source: `semverlib.go`.
 
 use ::cel::common::types::{CelBool, CelInt, CelString};
 use ::cel::{DeclarationError, Env, ExecutionError, add_member_overload, add_overload};
 
-/// A version as CEL holds it.
 #[derive(Clone, Debug, PartialEq)]
 struct Version(::semver::Version);
 
@@ -23,13 +22,14 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
 }
 
 fn parse(text: &str, is_tolerant: bool) -> Result<Version, String> {
-    let text = if is_tolerant { normal(text)? } else { text.to_owned() };
+    let text = if is_tolerant { normalize(text)? } else { text.to_owned() };
     ::semver::Version::parse(&text).map(Version).map_err(|error| error.to_string())
 }
 
 /// `v01.2` as `1.2.0`: no `v`, no zeros in front, three numbers.
-fn normal(text: &str) -> Result<String, String> {
-    let mut parts: Vec<String> = text.strip_prefix('v').unwrap_or(text).splitn(3, '.').map(without_zeros).collect();
+fn normalize(text: &str) -> Result<String, String> {
+    let mut parts: Vec<String> =
+        text.strip_prefix('v').unwrap_or(text).splitn(3, '.').map(strip_leading_zeros).collect();
     if parts.len() < 3 && parts.last().is_some_and(|last| last.contains(['+', '-'])) {
         return Err("short version cannot contain PreRelease/Build meta data".to_owned());
     }
@@ -37,7 +37,7 @@ fn normal(text: &str) -> Result<String, String> {
     Ok(parts.join("."))
 }
 
-fn without_zeros(part: &str) -> String {
+fn strip_leading_zeros(part: &str) -> String {
     let rest = part.trim_start_matches('0');
     let is_number = rest.starts_with(|first: char| first.is_ascii_digit());
     if is_number || part.is_empty() { rest.to_owned() } else { format!("0{rest}") }
@@ -75,7 +75,7 @@ fn patch(version: &Version) -> CelInt {
     number(version.0.patch)
 }
 
-/// What was built from the same source in another way is no other version.
+/// Ignores build metadata.
 fn order(one: &Version, other: &Version) -> std::cmp::Ordering {
     one.0.cmp_precedence(&other.0)
 }

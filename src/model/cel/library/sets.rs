@@ -1,4 +1,4 @@
-//! Lists as sets. Source: `cel-go/ext/sets.go`.
+//! The CEL sets extension: set operations on lists. Source: `cel-go/ext/sets.go`.
 
 use ::cel::common::types::{CelBool, LIST_TYPE};
 use ::cel::common::value::{CowVal, Val};
@@ -6,7 +6,7 @@ use ::cel::{DeclarationError, Env, ExecutionError};
 
 use super::elements;
 
-type Answer<'b, 'v> = Result<CowVal<'b, 'v>, ExecutionError>;
+type CallResult<'b, 'v> = Result<CowVal<'b, 'v>, ExecutionError>;
 
 pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     let lists = || vec![LIST_TYPE, LIST_TYPE];
@@ -23,18 +23,18 @@ fn has_all(list: &dyn Val, wanted: &dyn Val) -> bool {
     elements(wanted).iter().all(|wanted| has(list, *wanted))
 }
 
-fn answer<'b, 'v>(flag: bool) -> Answer<'b, 'v> {
+fn bool_result<'b, 'v>(flag: bool) -> CallResult<'b, 'v> {
     Ok(CowVal::owned(CelBool::from(flag)))
 }
 
-fn contains<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    answer(has_all(&*given[0], &*given[1]))
+fn contains<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    bool_result(has_all(&*args[0], &*args[1]))
 }
 
-fn equivalent<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    answer(has_all(&*given[0], &*given[1]) && has_all(&*given[1], &*given[0]))
+fn equivalent<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    bool_result(has_all(&*args[0], &*args[1]) && has_all(&*args[1], &*args[0]))
 }
 
-fn intersects<'b, 'v>(given: Vec<CowVal<'b, 'v>>) -> Answer<'b, 'v> {
-    answer(elements(&*given[1]).iter().any(|wanted| has(&*given[0], *wanted)))
+fn intersects<'b, 'v>(args: Vec<CowVal<'b, 'v>>) -> CallResult<'b, 'v> {
+    bool_result(elements(&*args[1]).iter().any(|wanted| has(&*args[0], *wanted)))
 }

@@ -1,4 +1,4 @@
-//! URLs, read as Go's `net/url` reads them, which is neither RFC 3986 nor what browsers do. Source: `urls.go`.
+//! The CEL URL library. Parsing follows Go's `net/url`, which differs from both RFC 3986 and browsers. Source: `urls.go`.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +8,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 
 use crate::cel::value::{self, Any, List, Map};
 
-/// A URL in its parts, as they were written.
+/// The components of a URL, not percent-decoded.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Url {
     scheme: String,
@@ -19,7 +19,7 @@ struct Url {
 
 opaque!(Url, "kubernetes.URL");
 
-/// What is escaped in a path that was not escaped right. Source: `shouldEscape`, `encodePath`.
+/// The characters to escape when a path is re-encoded. Source: `shouldEscape`, `encodePath`.
 const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
@@ -46,8 +46,8 @@ pub(super) fn declare(env: &mut Env) -> Result<(), DeclarationError> {
     add_member_overload!(env, fn get_query: (Url) -> Map)
 }
 
-/// What is wrong with a URL, in the words of Go.
-pub(super) fn fault(text: &str) -> Option<String> {
+/// Go's error message, if the URL is invalid.
+pub(super) fn parse_error(text: &str) -> Option<String> {
     parse(text).err().map(|why| format!("parse {text:?}: {why}"))
 }
 
@@ -75,12 +75,12 @@ fn parse(text: &str) -> Result<Url, String> {
         None => ("", rest),
     };
     check_escapes(path)?;
-    Ok(Url { scheme, host: host_of(host)?, path: path.to_owned(), query: query.to_owned() })
+    Ok(Url { scheme, host: parse_host(host)?, path: path.to_owned(), query: query.to_owned() })
 }
 
-/// The scheme in small letters, and what stands behind its colon.
+/// Returns the lower-cased scheme and the rest after the colon.
 fn split_scheme(text: &str) -> Result<(String, &str), String> {
-    let end = text.find(|letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter));
+    let end = text.find(|ch: char| !ch.is_ascii_alphanumeric() && !"+-.".contains(ch));
     match end {
         Some(0) if text.starts_with(':') => Err("missing protocol scheme".to_owned()),
         Some(end) if text[end..].starts_with(':') && text.starts_with(|first: char| first.is_ascii_alphabetic()) => {
@@ -91,7 +91,7 @@ fn split_scheme(text: &str) -> Result<(String, &str), String> {
 }
 
 /// The host with its port, without the user in front of it. Source: `parseAuthority`, `parseHost`.
-fn host_of(authority: &str) -> Result<String, String> {
+fn parse_host(authority: &str) -> Result<String, String> {
     let host = authority.rsplit_once('@').map_or(authority, |(_, host)| host);
     let port = if host.starts_with('[') {
         let end = host.rfind(']').ok_or("missing ']' in host")?;
@@ -104,7 +104,7 @@ fn host_of(authority: &str) -> Result<String, String> {
     if !port.is_empty() && !is_port(port) {
         return Err(format!("invalid port {port:?} after host"));
     }
-    if let Some(wrong) = host.chars().find(|letter| " \"\\^`{|}".contains(*letter)) {
+    if let Some(wrong) = host.chars().find(|ch| " \"\\^`{|}".contains(*ch)) {
         return Err(format!("invalid character {:?} in host name", wrong.to_string()));
     }
     check_escapes(host)?;
@@ -122,14 +122,14 @@ fn check_escapes(text: &str) -> Result<(), String> {
 }
 
 fn url(text: &CelString<'_>) -> Result<Url, ExecutionError> {
-    let told =
+    let to_error =
         |why| ExecutionError::function_error("url", format!("URL parse error during conversion from string: {why}"));
-    if let Some(fault) = fault(text.inner()) {
-        return Err(told(fault));
+    if let Some(error) = parse_error(text.inner()) {
+        return Err(to_error(error));
     }
-    // A fragment is part of no request, so the check above takes it for more of the path.
-    let whole = text.inner().split('#').next().unwrap_or_default();
-    parse(whole).map_err(told)
+    // Request URIs have no fragment, so the check above treats it as part of the path.
+    let without_fragment = text.inner().split('#').next().unwrap_or_default();
+    parse(without_fragment).map_err(to_error)
 }
 
 fn is_url(text: &CelString<'_>) -> CelBool {
@@ -161,23 +161,23 @@ fn get_port(url: &Url) -> CelString<'static> {
 }
 
 fn get_escaped_path(url: &Url) -> CelString<'static> {
-    // What was written stays when it is escaped right. Source: `validEncoded`.
-    let is_right = |letter: char| letter.is_ascii_alphanumeric() || "-_.~!$&'()*+,;=:@[]%/".contains(letter);
-    if url.path.chars().all(is_right) {
+    // A validly encoded path is returned as is. Source: `validEncoded`.
+    let is_allowed = |ch: char| ch.is_ascii_alphanumeric() || "-_.~!$&'()*+,;=:@[]%/".contains(ch);
+    if url.path.chars().all(is_allowed) {
         return CelString::from(url.path.clone());
     }
-    let plain = percent_decode_str(&url.path).decode_utf8_lossy();
-    CelString::from(utf8_percent_encode(&plain, PATH).to_string())
+    let decoded = percent_decode_str(&url.path).decode_utf8_lossy();
+    CelString::from(utf8_percent_encode(&decoded, PATH).to_string())
 }
 
 fn get_query(url: &Url) -> Map {
-    let plain = |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
+    let decode = |text: &str| percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned();
     let mut found: BTreeMap<String, Vec<Any>> = BTreeMap::new();
-    // Go drops what has a semicolon in it, or a wrong escape.
+    // Go drops pairs that contain a semicolon or an invalid escape.
     let pairs = url.query.split('&').filter(|pair| !pair.is_empty() && !pair.contains(';'));
     for pair in pairs.filter(|pair| check_escapes(pair).is_ok()) {
-        let (key, given) = pair.split_once('=').unwrap_or((pair, ""));
-        found.entry(plain(key)).or_default().push(value::text(plain(given)));
+        let (key, raw_value) = pair.split_once('=').unwrap_or((pair, ""));
+        found.entry(decode(key)).or_default().push(value::text(decode(raw_value)));
     }
-    Map::of(found.into_iter().map(|(key, given)| (key, Box::new(List::of(given)) as Any)))
+    Map::new(found.into_iter().map(|(key, values)| (key, Box::new(List::new(values)) as Any)))
 }

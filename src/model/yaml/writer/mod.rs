@@ -1,17 +1,15 @@
-//! `-o yaml`: the way sigs.k8s.io/yaml prints, which is goyaml.v2's emitter over libyaml's rules.
+//! The YAML writer for `-o yaml`. It matches sigs.k8s.io/yaml, that is goyaml.v2's emitter with libyaml's rules.
 //!
-//! Keys are sorted the way people count, sequences are not indented under their key, and long lines fold at blanks
-//! after column 80.
+//! Keys are in natural sort order, sequences are not indented under their key, and long lines fold at a space after column 80.
 
 mod order;
 mod scalar;
 
 use serde_json::{Map, Number, Value};
 
-/// Columns of one level.
 const INDENT: usize = 2;
 
-/// Longest key that stands before its colon (libyaml's `yaml_emitter_check_simple_key`), in bytes.
+/// Longer keys, in bytes, use the explicit `? key` form (libyaml's `yaml_emitter_check_simple_key`).
 const SIMPLE_KEY_LENGTH_MAX: usize = 128;
 
 /// The YAML of `value`, with a newline at the end.
@@ -66,8 +64,8 @@ impl Writer {
         self.column += text.chars().count();
     }
 
-    fn put_char(&mut self, letter: char) {
-        self.text.push(letter);
+    fn put_char(&mut self, ch: char) {
+        self.text.push(ch);
         self.column += 1;
     }
 

@@ -1,8 +1,7 @@
-//! The order of keys: letters by their code, numbers by their value (goyaml.v2's `keyList`).
+//! Natural sort order of mapping keys: letters by code point, digit runs by value (goyaml.v2's `keyList`).
 
 use std::cmp::Ordering;
 
-/// Which of two keys comes first.
 pub(super) fn compare(one: &str, other: &str) -> Ordering {
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
     let Some(at) = one.iter().zip(&other).position(|(a, b)| a != b) else {
@@ -14,8 +13,8 @@ pub(super) fn compare(one: &str, other: &str) -> Ordering {
         (false, true) => Ordering::Less,
         (false, false) => {
             let (number, end) = number(&one, at, &other);
-            let (rival, rival_end) = self::number(&other, at, &one);
-            number.cmp(&rival).then(end.cmp(&rival_end)).then(one[at].cmp(&other[at]))
+            let (other_number, other_end) = self::number(&other, at, &one);
+            number.cmp(&other_number).then(end.cmp(&other_end)).then(one[at].cmp(&other[at]))
         }
     }
 }
@@ -24,9 +23,9 @@ pub(super) fn compare(one: &str, other: &str) -> Ordering {
 /// both share count as a leading 1.
 fn number(key: &[char], at: usize, other: &[char]) -> (i64, usize) {
     let meets_zero = key[at] == '0' || other[at] == '0';
-    let shared = key[..at].iter().rev().take_while(|letter| letter.is_numeric());
+    let shared = key[..at].iter().rev().take_while(|ch| ch.is_numeric());
     let mut number = i64::from(meets_zero && shared.into_iter().any(|&digit| digit != '0'));
-    let digits = key[at..].iter().take_while(|letter| letter.is_numeric());
+    let digits = key[at..].iter().take_while(|ch| ch.is_numeric());
     let mut end = at;
     for &digit in digits {
         number = number.wrapping_mul(10).wrapping_add(i64::from(u32::from(digit)) - i64::from(u32::from('0')));

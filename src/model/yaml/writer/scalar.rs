@@ -1,4 +1,4 @@
-//! One text: plain, quoted or as a block, by libyaml's analysis of what it holds.
+//! Writing of YAML strings: plain, quoted or block style, chosen by libyaml's rules.
 
 use super::Writer;
 use crate::yaml::resolve;
@@ -6,14 +6,13 @@ use crate::yaml::resolve;
 /// Lines fold at the next blank after this column.
 const COLUMN_MAX: usize = 80;
 
-/// Whether a text is a key, which must stay on its line.
+/// Keys are never folded.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     Key,
     Value,
 }
 
-/// How a text may be written.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Style {
     Plain,
@@ -25,60 +24,60 @@ enum Style {
 impl Writer {
     /// Writes `text`, continued at `indent`.
     pub(super) fn scalar(&mut self, text: &str, indent: usize, role: Role) {
-        match style(text, role) {
-            Style::Plain => self.folded(text, indent, role, Style::Plain),
+        match choose_style(text, role) {
+            Style::Plain => self.write_folded(text, indent, role, Style::Plain),
             Style::SingleQuoted => {
                 self.put("'");
-                self.folded(&text.replace('\'', "''"), indent, role, Style::SingleQuoted);
+                self.write_folded(&text.replace('\'', "''"), indent, role, Style::SingleQuoted);
                 self.put("'");
             }
             Style::DoubleQuoted => {
                 self.put("\"");
-                self.escaped(text, indent, role);
+                self.write_escaped(text, indent, role);
                 self.put("\"");
             }
-            Style::Literal => self.literal(text, indent),
+            Style::Literal => self.write_literal(text, indent),
         }
     }
 
-    fn folded(&mut self, text: &str, indent: usize, role: Role, style: Style) {
-        let letters: Vec<char> = text.chars().collect();
+    fn write_folded(&mut self, text: &str, indent: usize, role: Role, style: Style) {
+        let chars: Vec<char> = text.chars().collect();
         let mut after_blank = false;
-        for (at, &letter) in letters.iter().enumerate() {
-            let inside = style == Style::Plain || at > 0 && at + 1 < letters.len();
-            let single = !after_blank && letters.get(at + 1) != Some(&' ');
-            if letter == ' ' && role == Role::Value && inside && single && self.column > COLUMN_MAX {
+        for (at, &ch) in chars.iter().enumerate() {
+            let inside = style == Style::Plain || at > 0 && at + 1 < chars.len();
+            let single = !after_blank && chars.get(at + 1) != Some(&' ');
+            if ch == ' ' && role == Role::Value && inside && single && self.column > COLUMN_MAX {
                 self.new_line(indent);
                 after_blank = true;
             } else {
-                self.put_char(letter);
-                after_blank = letter == ' ';
+                self.put_char(ch);
+                after_blank = ch == ' ';
             }
         }
     }
 
-    fn escaped(&mut self, text: &str, indent: usize, role: Role) {
-        let letters: Vec<char> = text.chars().collect();
+    fn write_escaped(&mut self, text: &str, indent: usize, role: Role) {
+        let chars: Vec<char> = text.chars().collect();
         let mut after_blank = false;
-        for (at, &letter) in letters.iter().enumerate() {
-            let inside = at > 0 && at + 1 < letters.len();
-            if let Some(escape) = escape(letter) {
+        for (at, &ch) in chars.iter().enumerate() {
+            let inside = at > 0 && at + 1 < chars.len();
+            if let Some(escape) = escape(ch) {
                 self.put(&escape);
                 after_blank = false;
-            } else if letter == ' ' && role == Role::Value && inside && !after_blank && self.column > COLUMN_MAX {
+            } else if ch == ' ' && role == Role::Value && inside && !after_blank && self.column > COLUMN_MAX {
                 self.new_line(indent);
-                if letters.get(at + 1) == Some(&' ') {
+                if chars.get(at + 1) == Some(&' ') {
                     self.put("\\");
                 }
                 after_blank = true;
             } else {
-                self.put_char(letter);
-                after_blank = letter == ' ';
+                self.put_char(ch);
+                after_blank = ch == ' ';
             }
         }
     }
 
-    fn literal(&mut self, text: &str, indent: usize) {
+    fn write_literal(&mut self, text: &str, indent: usize) {
         self.put("|");
         if text.starts_with([' ', '\n']) {
             self.put("2");
@@ -96,23 +95,23 @@ impl Writer {
     }
 }
 
-fn style(text: &str, role: Role) -> Style {
-    let is_special = text.chars().any(|letter| !is_printable(letter) && letter != '\n');
+fn choose_style(text: &str, role: Role) -> Style {
+    let is_special = text.chars().any(|ch| !is_printable(ch) && ch != '\n');
     let breaks_after_blank = text.contains(" \n");
     let is_multiline = text.contains(['\n', '\u{85}', '\u{2028}', '\u{2029}']);
     if text.contains('\n') {
         let block_fits = !is_special && !breaks_after_blank && !text.ends_with(' ') && role == Role::Value;
         return if block_fits { Style::Literal } else { Style::DoubleQuoted };
     }
-    if is_special || !means_itself(text) {
+    if is_special || !resolves_to_string(text) {
         return Style::DoubleQuoted;
     }
     let has_edge_blank = text.starts_with(' ') || text.ends_with(' ');
     if is_multiline || has_edge_blank || has_indicator(text) { Style::SingleQuoted } else { Style::Plain }
 }
 
-/// Whether the text, unquoted, would be read as the text that it is.
-fn means_itself(text: &str) -> bool {
+/// Whether the unquoted text would parse back as a string.
+fn resolves_to_string(text: &str) -> bool {
     let is_word =
         matches!(text, "" | "~" | "null" | "Null" | "NULL" | "<<") || resolve::is_true(text) || resolve::is_false(text);
     let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
@@ -138,10 +137,10 @@ fn is_timestamp(text: &str) -> bool {
     }
 }
 
-/// `12:30:45`, which YAML 1.1 counts in sixties: `^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$`.
+/// YAML 1.1 sexagesimal numbers such as `12:30:45`: `^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$`.
 fn is_base60(text: &str) -> bool {
     let body = text.strip_prefix(['+', '-']).unwrap_or(text);
-    let counts = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_');
+    let is_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_');
     let Some((first, rest)) = body.split_once(':') else { return false };
     let (sixties, fraction) = rest.split_once('.').unwrap_or((rest, ""));
     let is_sixty = |part: &str| match part.as_bytes() {
@@ -150,19 +149,19 @@ fn is_base60(text: &str) -> bool {
         _ => false,
     };
     let starts = first.starts_with(|digit: char| digit.is_ascii_digit());
-    starts && counts(first) && counts(fraction) && sixties.split(':').all(is_sixty)
+    starts && is_digits(first) && is_digits(fraction) && sixties.split(':').all(is_sixty)
 }
 
-/// Whether a character in the text would mean something if it stood unquoted.
+/// Whether the text contains a YAML indicator that requires quoting.
 fn has_indicator(text: &str) -> bool {
     if text.starts_with("---") || text.starts_with("...") {
         return true;
     }
-    let letters: Vec<char> = text.chars().collect();
-    letters.iter().enumerate().any(|(at, letter)| {
-        let before_blank = letters.get(at + 1).is_none_or(|next| matches!(next, ' ' | '\t' | '\n'));
-        let after_blank = at > 0 && matches!(letters[at - 1], ' ' | '\t' | '\n');
-        match letter {
+    let chars: Vec<char> = text.chars().collect();
+    chars.iter().enumerate().any(|(at, ch)| {
+        let before_blank = chars.get(at + 1).is_none_or(|next| matches!(next, ' ' | '\t' | '\n'));
+        let after_blank = at > 0 && matches!(chars[at - 1], ' ' | '\t' | '\n');
+        match ch {
             ':' => before_blank,
             '#' => at == 0 || after_blank,
             '?' | '-' => at == 0 && before_blank,
@@ -172,12 +171,12 @@ fn has_indicator(text: &str) -> bool {
     })
 }
 
-fn is_printable(letter: char) -> bool {
-    matches!(letter, ' '..='~' | '\u{85}' | '\u{a0}'..='\u{d7ff}' | '\u{e000}'..='\u{fffd}') && letter != '\u{feff}'
+fn is_printable(ch: char) -> bool {
+    matches!(ch, ' '..='~' | '\u{85}' | '\u{a0}'..='\u{d7ff}' | '\u{e000}'..='\u{fffd}') && ch != '\u{feff}'
 }
 
-fn escape(letter: char) -> Option<String> {
-    let short = match letter {
+fn escape(ch: char) -> Option<String> {
+    let short = match ch {
         '"' => "\\\"",
         '\\' => "\\\\",
         '\n' => "\\n",
@@ -192,9 +191,9 @@ fn escape(letter: char) -> Option<String> {
         '\u{85}' => "\\N",
         '\u{2028}' => "\\L",
         '\u{2029}' => "\\P",
-        _ if is_printable(letter) => return None,
+        _ if is_printable(ch) => return None,
         _ => {
-            let code = u32::from(letter);
+            let code = u32::from(ch);
             return Some(match code {
                 0..=0xff => format!("\\x{code:02X}"),
                 0x100..=0xffff => format!("\\u{code:04X}"),

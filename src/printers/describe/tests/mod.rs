@@ -1,6 +1,6 @@
-//! Descriptions against recordings of the real client.
+//! Compares `describe` output with recordings of the real kubectl.
 
-use super::{Related, describe, needs};
+use super::{Related, describe, related_queries};
 use crate::{cells, columns};
 use podlab_engine::SimTime;
 use podlab_model::time::sim_time;
@@ -22,7 +22,7 @@ fn now() -> SimTime {
     sim_time("2026-11-23T05:27:46Z".parse().unwrap())
 }
 
-fn described(manifests: &str) -> String {
+fn describe_first(manifests: &str) -> String {
     let objects = objects(manifests);
     describe(&objects[0], &Related { now: now(), objects: &objects, with_events: true })
 }
@@ -34,13 +34,13 @@ fn row(manifest: &str) -> String {
     cells.join(" | ")
 }
 
-/// A manifest of this folder is described as the recording beside it says.
+/// Defines a test that describes `NAME.yaml` and compares the result with `NAME.txt`.
 macro_rules! recorded {
     ($name:ident) => {
         #[test]
         fn $name() {
             let manifests = include_str!(concat!(stringify!($name), ".yaml"));
-            assert_eq!(described(manifests), include_str!(concat!(stringify!($name), ".txt")));
+            assert_eq!(describe_first(manifests), include_str!(concat!(stringify!($name), ".txt")));
         }
     };
 }
@@ -89,7 +89,7 @@ fn rows_are_those_of_get() {
 #[test]
 fn a_description_names_what_it_needs() {
     let deployment = &objects(include_str!("deployment.yaml"))[0];
-    let needs = needs(deployment);
-    assert_eq!(needs[0].labels, "app=web");
-    assert_eq!(needs[1].fields, "involvedObject.kind=Deployment,involvedObject.name=web");
+    let needs = related_queries(deployment);
+    assert_eq!(needs[0].label_selector, "app=web");
+    assert_eq!(needs[1].field_selector, "involvedObject.kind=Deployment,involvedObject.name=web");
 }

@@ -9,7 +9,7 @@ use ratatui::style::Style;
 use crate::screen_context::ScreenContext;
 use crate::theme::Meaning;
 use crate::widget::{pane, text};
-use podlab_session::{Landmark, RequestTrace};
+use podlab_session::{RequestTrace, Waypoint};
 
 /// The largest width of a box.
 const BOX_MAX: u16 = 38;
@@ -17,7 +17,7 @@ const BOX_MAX: u16 = 38;
 /// A node on the map with the parts of the path on it.
 struct Machine<'t> {
     name: &'t Arc<str>,
-    landmarks: Vec<(usize, &'t Landmark)>,
+    landmarks: Vec<(usize, &'t Waypoint)>,
 }
 
 /// Draws the map at the top of an area; returns its height.
@@ -52,7 +52,7 @@ pub(super) fn draw(context: &ScreenContext<'_>, trace: &RequestTrace, area: Rect
 
 fn machines(trace: &RequestTrace) -> Vec<Machine<'_>> {
     let mut machines: Vec<Machine<'_>> = Vec::new();
-    for (number, landmark) in trace.landmarks.iter().enumerate() {
+    for (number, landmark) in trace.waypoints.iter().enumerate() {
         match machines.iter_mut().find(|machine| *machine.name == landmark.machine) {
             Some(machine) => machine.landmarks.push((number, landmark)),
             None => machines.push(Machine { name: &landmark.machine, landmarks: vec![(number, landmark)] }),
@@ -65,11 +65,11 @@ fn draw_landmark(
     context: &ScreenContext<'_>,
     trace: &RequestTrace,
     number: usize,
-    landmark: &Landmark,
+    landmark: &Waypoint,
     row: Rect,
     buffer: &mut Buffer,
 ) {
-    let is_last = number > 0 && number + 1 == trace.landmarks.len() && !landmark.is_name_server;
+    let is_last = number > 0 && number + 1 == trace.waypoints.len() && !landmark.is_name_server;
     let (symbol, meaning) = match (number, landmark.is_name_server) {
         (0, _) => (context.theme.pick("●", "o"), Meaning::Accent),
         (_, true) => ("?", Meaning::Busy),
@@ -92,10 +92,10 @@ struct Wire {
 
 /// The connections from the sender to the DNS server and to the end of the path.
 fn wires(trace: &RequestTrace, machines: &[Machine<'_>]) -> Vec<Wire> {
-    let place = |landmark: &Landmark| machines.iter().position(|machine| *machine.name == landmark.machine);
-    let Some(from) = trace.landmarks.first().and_then(place) else { return Vec::new() };
-    let last = trace.landmarks.iter().rfind(|landmark| !landmark.is_name_server);
-    let server = trace.landmarks.iter().find(|landmark| landmark.is_name_server);
+    let place = |landmark: &Waypoint| machines.iter().position(|machine| *machine.name == landmark.machine);
+    let Some(from) = trace.waypoints.first().and_then(place) else { return Vec::new() };
+    let last = trace.waypoints.iter().rfind(|landmark| !landmark.is_name_server);
+    let server = trace.waypoints.iter().find(|landmark| landmark.is_name_server);
     let wire = |to: Option<usize>, is_question: bool| {
         let to = to.filter(|to| *to != from)?;
         Some(Wire { from, to, is_question, arrives: is_question || trace.arrives })

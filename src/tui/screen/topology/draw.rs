@@ -62,7 +62,7 @@ fn draw_control_plane_node(
     row: Rect,
     buffer: &mut Buffer,
 ) {
-    let (symbol, meaning) = match (cluster.is_on(name), cluster.is_cut_off(name)) {
+    let (symbol, meaning) = match (cluster.is_on(name), cluster.is_partitioned(name)) {
         (false, _) => (context.theme.symbol(Meaning::Bad), Meaning::Bad),
         (true, true) => (context.theme.pick("≠", "/"), Meaning::Warning),
         (true, false) => (context.theme.pick("◆", "*"), Meaning::Accent),
@@ -74,7 +74,7 @@ fn draw_control_plane_node(
             continue;
         };
         let meaning = if state.is_up { Meaning::Good } else { Meaning::Bad };
-        let leads = if state.leads { context.theme.pick(" ★", " L") } else { "" };
+        let leads = if state.is_leader { context.theme.pick(" ★", " L") } else { "" };
         let shown = format!("{} {}{leads}", context.theme.symbol(meaning), short(component, row.width));
         let here = TopologyItem::Component { node: Arc::clone(name), component };
         let style = if selected == Some(&here) { context.style(Meaning::Selected) } else { context.style(meaning) };
@@ -159,7 +159,7 @@ fn node_state(context: &ScreenContext<'_>, cluster: &Cluster, name: &str) -> (St
     if !cluster.is_on(name) {
         return (context.text("topology-off"), Meaning::Bad);
     }
-    if cluster.is_cut_off(name) {
+    if cluster.is_partitioned(name) {
         return (context.text("topology-cut-off"), Meaning::Bad);
     }
     let node = context.objects(Kind::Node).iter().filter_map(Node::of).find(|node| node.metadata.name() == name);

@@ -100,7 +100,7 @@ impl<'a> Layout<'a> {
     }
 
     fn add_control_plane(&mut self, cluster: &Cluster, width: u16) {
-        for node in cluster.masters() {
+        for node in cluster.control_plane_nodes() {
             let area = Rect::new(0, self.height, width, 1);
             for (index, component) in COMPONENTS.into_iter().enumerate() {
                 let cell = component_cell(area, index);
@@ -115,10 +115,10 @@ impl<'a> Layout<'a> {
     fn add_nodes(&mut self, context: &ScreenContext<'a>, cluster: &'a Cluster, area: Rect) {
         let width = area.width;
         let Some(active) = context.active else { return };
-        let is_control_plane = |name: &str| cluster.masters().iter().any(|node| &*node.name == name);
+        let is_control_plane = |name: &str| cluster.control_plane_nodes().iter().any(|node| &*node.name == name);
         let pods = |name: &str| active.object_cache.pods_on(name, cluster);
         let shown: Vec<&Arc<str>> = cluster
-            .workers()
+            .nodes()
             .iter()
             .map(|worker| &worker.name)
             .filter(|name| !is_control_plane(name) || pods(name).iter().any(|pod| !status::is_static_pod(pod)))

@@ -120,5 +120,5 @@ fn workload_without_pods(context: &ScreenContext<'_>) -> Option<ObjectKey> {
     let cluster = context.cluster()?;
     let kinds = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let mut keys = kinds.into_iter().flat_map(|kind| context.objects(kind)).map(Object::key);
-    keys.find(|key| matches!(cluster.standing(key), Some(RolloutStatus::CreateFailed(_))))
+    keys.find(|key| matches!(cluster.rollout_status(key), Some(RolloutStatus::CreateFailed(_))))
 }

@@ -1,4 +1,4 @@
-//! As much of an API server as it takes to answer a kubelet.
+//! A minimal fake API server for a kubelet.
 
 use std::sync::Arc;
 
@@ -10,19 +10,19 @@ use podlab::engine::CauseId;
 use podlab::model::core::{ContainerStatus, Event, NodeSpec};
 use podlab::model::{Object, ObjectKey, Pod};
 
-use super::{ROUND_TRIP, Signal, World};
+use super::{ROUND_TRIP, Scheduled, World};
 
 impl World {
-    pub(super) fn answer(&mut self, cause: CauseId, ticket: CallId, request: &Request) {
+    pub(super) fn respond(&mut self, cause: CauseId, call_id: CallId, request: &Request) {
         let outcome = if self.is_api_up {
-            self.serve(ticket, request)
+            self.serve(call_id, request)
         } else {
             Err(Box::new(Status::no_connection("connection refused")))
         };
-        self.at(self.now + ROUND_TRIP, cause, Incoming::Response { ticket, outcome });
+        self.schedule(self.now + ROUND_TRIP, cause, Incoming::Response { ticket: call_id, outcome });
     }
 
-    fn serve(&mut self, ticket: CallId, request: &Request) -> Outcome {
+    fn serve(&mut self, call_id: CallId, request: &Request) -> Outcome {
         let key = request.key();
         let matches = |object: &Object| {
             let name = request.options.field_selector.as_deref().and_then(|it| it.strip_prefix("metadata.name="));
@@ -37,7 +37,7 @@ impl World {
             }
             (Verb::Watch, _) => {
                 let watch = (request.kind, Arc::clone(&request.namespace), request.options.field_selector.clone());
-                self.watches.insert(ticket, watch);
+                self.watches.insert(call_id, watch);
                 Ok(Payload::Watching.into())
             }
             (Verb::Create, Body::Object(object)) => Ok(self.create(object.clone())),
@@ -50,13 +50,13 @@ impl World {
                 let Some(known) = self.objects.get(&key) else {
                     return Err(Box::new(Status::not_found(request.kind, &request.name)));
                 };
-                // A report of a Pod says nothing but its status.
+                // A Pod status update changes only the status.
                 let (Some(pod), Some(known)) = (object.get::<Pod>(), known.get::<Pod>()) else {
                     return Ok(self.store(object.clone()));
                 };
                 let mut reported = Pod::clone(known);
                 reported.status = Arc::clone(&pod.status);
-                self.note_status(&reported);
+                self.log_status(&reported);
                 Ok(self.store(reported.into()))
             }
             (Verb::Delete, _) => {
@@ -72,7 +72,7 @@ impl World {
             let text = |text: &Option<String>| text.clone().unwrap_or_default();
             let at = self.now.as_micros() / 1000;
             let line = format!("{} {} {}", text(&event.type_), text(&event.reason), text(&event.message));
-            self.lines.push(format!("{}.{:03} {line}", at / 1000, at % 1000));
+            self.timeline.push(format!("{}.{:03} {line}", at / 1000, at % 1000));
             return Payload::Object(object).into();
         }
         if let Object::Node(node) = &mut object {
@@ -91,19 +91,19 @@ impl World {
             Some(_) => WatchEventKind::Modified,
             None => WatchEventKind::Added,
         };
-        self.agenda.push(self.now + ROUND_TRIP, Signal::Pod(Some(object.clone()), kind));
+        self.agenda.push(self.now + ROUND_TRIP, Scheduled::ObjectChanged(Some(object.clone()), kind));
         Payload::Object(object).into()
     }
 
     pub(super) fn remove(&mut self, key: &ObjectKey) {
         if let Some(object) = self.objects.remove(key) {
-            self.note(&format!("removed {}", key.path()));
-            self.agenda.push(self.now + ROUND_TRIP, Signal::Pod(Some(object), WatchEventKind::Deleted));
+            self.log_line(&format!("removed {}", key.path()));
+            self.agenda.push(self.now + ROUND_TRIP, Scheduled::ObjectChanged(Some(object), WatchEventKind::Deleted));
         }
     }
 
-    /// `status Running ready=1/1 restarts=0 c:Running`.
-    fn note_status(&mut self, pod: &Pod) {
+    /// Logs a line such as `status Running app+Running#0`: `+` or `-` is readiness, `#` the restart count.
+    fn log_status(&mut self, pod: &Pod) {
         let state = |status: &ContainerStatus| {
             let state = status.state.clone().unwrap_or_default();
             let word = match (state.waiting, state.running, state.terminated) {
@@ -117,6 +117,6 @@ impl World {
         };
         let all = pod.status.init_container_statuses.iter().chain(&pod.status.container_statuses).flatten();
         let states: Vec<_> = all.map(state).collect();
-        self.note(&format!("status {} {}", pod.phase(), states.join(" ")));
+        self.log_line(&format!("status {} {}", pod.phase(), states.join(" ")));
     }
 }

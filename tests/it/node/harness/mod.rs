@@ -1,7 +1,7 @@
-//! A kubelet on a real machine with real volumes, and as much of an API server as it takes to answer it.
+//! Test harness: a kubelet with a simulated machine and volumes, and a minimal fake API server.
 
+mod actions;
 mod api;
-mod hands;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,12 +19,12 @@ const ROUND_TRIP: SimDuration = SimDuration::from_millis(5);
 /// Kind, namespace and field selector of a watch.
 type Watch = (Kind, Arc<str>, Option<Arc<str>>);
 
-enum Signal {
+enum Scheduled {
     Incoming(CauseId, Incoming),
-    Pod(Option<Object>, WatchEventKind),
+    ObjectChanged(Option<Object>, WatchEventKind),
 }
 
-/// One node and its API.
+/// One node and its fake API server.
 pub(super) struct World {
     pub(super) kubelet: Kubelet,
     pub(super) machine: Machine,
@@ -32,26 +32,25 @@ pub(super) struct World {
     pub(super) trace: Trace,
     pub(super) now: SimTime,
     pub(super) objects: BTreeMap<ObjectKey, Object>,
-    /// What happened, one line each: `12.345 Normal Pulled Container image …`.
-    pub(super) lines: Vec<String>,
-    /// Whether the API answers.
+    /// Events and status updates, one line each: `12.345 Normal Pulled Container image …`.
+    pub(super) timeline: Vec<String>,
     pub(super) is_api_up: bool,
-    desk: EffectBuffer,
+    effects: EffectBuffer,
     random: Stream,
     identity: Identity,
-    agenda: Agenda<Signal>,
+    agenda: Agenda<Scheduled>,
     watches: BTreeMap<CallId, Watch>,
     revision: u64,
 }
 
 impl World {
-    /// A node with busybox and nginx on it, registered and ready.
+    /// A registered, ready node with busybox preloaded.
     pub(super) fn new() -> Self {
-        Self::with("")
+        Self::with_config("")
     }
 
-    /// The same with a kubelet that is set up so.
-    pub(super) fn with(configuration: &str) -> Self {
+    /// Like `new`, with a KubeletConfiguration in YAML.
+    pub(super) fn with_config(configuration: &str) -> Self {
         let mut config = KubeletConfig::new("node-1", [192, 168, 56, 11].into());
         if let Some(document) = yaml::read("config.yaml", configuration).unwrap().pop() {
             let configuration: KubeletConfiguration = podlab::model::from_value(document.value).unwrap();
@@ -73,55 +72,54 @@ impl World {
             trace: Trace::default(),
             now: SimTime::from_secs(1),
             objects: BTreeMap::new(),
-            lines: Vec::new(),
+            timeline: Vec::new(),
             is_api_up: true,
-            desk: EffectBuffer::default(),
+            effects: EffectBuffer::default(),
             random: Seed(1).stream("kubelet node-1"),
             identity,
             agenda: Agenda::new(),
             watches: BTreeMap::new(),
             revision: 1,
         };
-        world.call(CauseId::NONE, |kubelet, host, ctx| kubelet.start(host, ctx));
+        world.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.start(host, ctx));
         world.run_for(5);
-        world.lines.clear();
+        world.timeline.clear();
         world
     }
 
-    fn call(&mut self, cause: CauseId, act: impl FnOnce(&mut Kubelet, &mut Host<'_>, &mut Ctx<'_>)) {
+    fn with_kubelet(&mut self, cause: CauseId, act: impl FnOnce(&mut Kubelet, &mut Host<'_>, &mut Ctx<'_>)) {
         let mut ctx = Ctx {
             now: self.now,
             cause,
             random: &mut self.random,
             trace: &mut self.trace,
             identity: &self.identity,
-            desk: &mut self.desk,
+            desk: &mut self.effects,
         };
         let mut host = Host { machine: &mut self.machine, volumes: &mut self.volumes };
         act(&mut self.kubelet, &mut host, &mut ctx);
-        for (cause, effect) in self.desk.take() {
+        for (cause, effect) in self.effects.take() {
             match effect {
-                Effect::Request(ticket, request) => self.answer(cause, ticket, &request),
-                Effect::Tell(request) => self.answer(cause, CallId(0), &request),
-                Effect::Timer(span, timer) => self.at(self.now + span, cause, Incoming::Timer(timer)),
-                Effect::Cancel(ticket) => {
-                    self.watches.remove(&ticket);
+                Effect::Request(call_id, request) => self.respond(cause, call_id, &request),
+                Effect::Tell(request) => self.respond(cause, CallId(0), &request),
+                Effect::Timer(duration, timer) => self.schedule(self.now + duration, cause, Incoming::Timer(timer)),
+                Effect::Cancel(call_id) => {
+                    self.watches.remove(&call_id);
                 }
                 Effect::Exit(_) => {}
             }
         }
     }
 
-    fn at(&mut self, at: SimTime, cause: CauseId, incoming: Incoming) {
-        self.agenda.push(at, Signal::Incoming(cause, incoming));
+    fn schedule(&mut self, at: SimTime, cause: CauseId, incoming: Incoming) {
+        self.agenda.push(at, Scheduled::Incoming(cause, incoming));
     }
 
-    fn note(&mut self, line: &str) {
+    fn log_line(&mut self, line: &str) {
         let at = self.now.as_micros() / 1000;
-        self.lines.push(format!("{}.{:03} {line}", at / 1000, at % 1000));
+        self.timeline.push(format!("{}.{:03} {line}", at / 1000, at % 1000));
     }
 
-    /// Lets this many seconds pass.
     pub(super) fn run_for(&mut self, seconds: u64) {
         self.run_for_millis(seconds * 1_000);
     }
@@ -137,35 +135,35 @@ impl World {
             if machine <= agenda {
                 self.now = machine.max(self.now);
                 let events = self.machine.advance(self.now);
-                self.call(CauseId::NONE, |kubelet, host, ctx| kubelet.on_machine(events, host, ctx));
-            } else if let Some((at, signal)) = self.agenda.pop() {
+                self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.on_machine(events, host, ctx));
+            } else if let Some((at, scheduled)) = self.agenda.pop() {
                 self.now = at;
-                self.deliver(signal);
+                self.deliver(scheduled);
             }
         }
         self.now = until;
     }
 
-    fn deliver(&mut self, signal: Signal) {
-        match signal {
-            Signal::Incoming(cause, incoming) => {
-                self.call(cause, |kubelet, host, ctx| kubelet.handle(incoming, host, ctx));
+    fn deliver(&mut self, scheduled: Scheduled) {
+        match scheduled {
+            Scheduled::Incoming(cause, incoming) => {
+                self.with_kubelet(cause, |kubelet, host, ctx| kubelet.handle(incoming, host, ctx));
             }
-            Signal::Pod(None, _) => {}
-            Signal::Pod(Some(object), kind) => {
+            Scheduled::ObjectChanged(None, _) => {}
+            Scheduled::ObjectChanged(Some(object), kind) => {
                 let fits = |watch: &Watch| {
                     let name = watch.2.as_deref().and_then(|it| it.strip_prefix("metadata.name="));
                     watch.0 == object.kind()
                         && (watch.1.is_empty() || *watch.1 == *object.namespace())
                         && name.is_none_or(|name| name == object.name())
                 };
-                let tickets: Vec<CallId> =
-                    self.watches.iter().filter(|(_, watch)| fits(watch)).map(|(ticket, _)| *ticket).collect();
-                for ticket in tickets {
+                let call_ids: Vec<CallId> =
+                    self.watches.iter().filter(|(_, watch)| fits(watch)).map(|(call_id, _)| *call_id).collect();
+                for call_id in call_ids {
                     let revision = object.meta().revision();
                     let event = WatchEvent { kind, object: object.clone(), revision, cause: CauseId::NONE };
-                    let incoming = Incoming::Watch { ticket, events: vec![event] };
-                    self.call(CauseId::NONE, |kubelet, host, ctx| kubelet.handle(incoming, host, ctx));
+                    let incoming = Incoming::Watch { ticket: call_id, events: vec![event] };
+                    self.with_kubelet(CauseId::NONE, |kubelet, host, ctx| kubelet.handle(incoming, host, ctx));
                 }
             }
         }

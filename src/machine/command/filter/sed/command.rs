@@ -1,4 +1,4 @@
-//! What a script of `sed` is made of: commands, and the lines that they are for.
+//! The commands and addresses of a parsed `sed` script.
 
 use regex::Regex;
 
@@ -15,25 +15,23 @@ pub(super) enum Address {
     Step(usize, usize),
 }
 
-/// Where a range ends.
 #[derive(Clone, Debug)]
-pub(super) enum Until {
+pub(super) enum RangeEnd {
     Address(Address),
     /// `+3`
     Count(usize),
 }
 
-/// What a command does.
 #[derive(Clone, Debug)]
 pub(super) enum Action {
-    /// `{`, with the place behind its `}`.
+    /// `{`, with the index of its `}`.
     Group(usize),
     EndGroup,
     Substitute {
         regex: Regex,
         replacement: Vec<Piece>,
-        number: usize,
-        is_everywhere: bool,
+        occurrence: usize,
+        is_global: bool,
         prints: bool,
     },
     Translate(Vec<(char, char)>),
@@ -48,7 +46,7 @@ pub(super) enum Action {
     Append(String),
     Insert(String),
     Change(String),
-    Number,
+    PrintLineNumber,
     Next,
     NextAppend,
     Hold,
@@ -59,15 +57,14 @@ pub(super) enum Action {
     Label,
     /// To a label, or to the end of the script.
     Branch(Option<usize>),
-    /// The same after a replacement.
-    BranchIf(Option<usize>),
+    /// `t`
+    BranchIfSubstituted(Option<usize>),
 }
 
-/// One command.
 #[derive(Clone, Debug)]
 pub(super) struct Command {
     pub(super) first: Option<Address>,
-    pub(super) until: Option<Until>,
+    pub(super) until: Option<RangeEnd>,
     pub(super) is_negated: bool,
     pub(super) action: Action,
 }

@@ -1,6 +1,6 @@
 //! `sed`: addresses, ranges, the pattern space and the hold space, branches.
 //!
-//! **Not modelled.** `r`, `w`, `e`, `l`, scripts in files (`-f`), lines that end in a zero (`-z`).
+//! **Not modelled.** `r`, `w`, `e`, `l`, script files (`-f`), NUL-terminated lines (`-z`).
 
 mod command;
 mod replace;

@@ -1,4 +1,4 @@
-//! The right side of `s/…/…/`.
+//! Parses and expands the replacement of `s/…/…/`.
 
 use regex::{Captures, Regex};
 
@@ -8,12 +8,12 @@ pub(super) enum Piece {
     Text(String),
     /// `\1`, or `&` as 0.
     Group(usize),
-    /// `\U`, `\L`, `\E`: what follows is written large, small, or as it is.
+    /// `\U`, `\L`, `\E`: the following text is upper case, lower case, or unchanged.
     Case(char),
 }
 
-/// Where a replacement ends.
-pub(super) fn end(text: &str, delimiter: char) -> Option<usize> {
+/// The offset of the first unescaped delimiter.
+pub(super) fn find_end(text: &str, delimiter: char) -> Option<usize> {
     let mut is_escaped = false;
     text.char_indices().find_map(|(at, c)| {
         let ends = c == delimiter && !is_escaped;
@@ -22,9 +22,8 @@ pub(super) fn end(text: &str, delimiter: char) -> Option<usize> {
     })
 }
 
-/// Takes a replacement apart.
-pub(super) fn read(text: &str, delimiter: char) -> Vec<Piece> {
-    let (mut pieces, mut plain) = (Vec::new(), String::new());
+pub(super) fn parse(text: &str, delimiter: char) -> Vec<Piece> {
+    let (mut pieces, mut literal) = (Vec::new(), String::new());
     let mut chars = text.chars();
     while let Some(c) = chars.next() {
         let piece = match c {
@@ -33,36 +32,36 @@ pub(super) fn read(text: &str, delimiter: char) -> Vec<Piece> {
                 Some(digit @ '0'..='9') => Piece::Group(digit.to_digit(10).unwrap_or(0) as usize),
                 Some(case @ ('U' | 'L' | 'E')) => Piece::Case(case),
                 Some('n') => {
-                    plain.push('\n');
+                    literal.push('\n');
                     continue;
                 }
                 Some('t') => {
-                    plain.push('\t');
+                    literal.push('\t');
                     continue;
                 }
                 Some(other) => {
-                    plain.push(other);
+                    literal.push(other);
                     continue;
                 }
                 None => break,
             },
             c => {
-                plain.push(c);
+                literal.push(c);
                 continue;
             }
         };
-        if !plain.is_empty() {
-            pieces.push(Piece::Text(std::mem::take(&mut plain)));
+        if !literal.is_empty() {
+            pieces.push(Piece::Text(std::mem::take(&mut literal)));
         }
         pieces.push(piece);
     }
-    if !plain.is_empty() {
-        pieces.push(Piece::Text(plain));
+    if !literal.is_empty() {
+        pieces.push(Piece::Text(literal));
     }
     pieces
 }
 
-fn filled(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
+fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
     let mut case = 'E';
     for piece in pieces {
         let text = match piece {
@@ -81,22 +80,22 @@ fn filled(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
     }
 }
 
-/// The text with what was found replaced: from the `number`-th on, or that one alone; `None` when nothing was.
-pub(super) fn replaced(
+/// Replaces match number `occurrence` and, if `is_global`, all later ones. `None` if nothing was replaced.
+pub(super) fn substitute(
     text: &str,
     regex: &Regex,
     pieces: &[Piece],
-    number: usize,
-    is_everywhere: bool,
+    occurrence: usize,
+    is_global: bool,
 ) -> Option<String> {
     let (mut out, mut from, mut has_replaced) = (String::with_capacity(text.len()), 0, false);
     for (count, found) in (1..).zip(regex.captures_iter(text)) {
-        let Some(whole) = found.get(0).filter(|_| count >= number) else { continue };
-        if has_replaced && !is_everywhere {
+        let Some(whole) = found.get(0).filter(|_| count >= occurrence) else { continue };
+        if has_replaced && !is_global {
             break;
         }
         out += &text[from..whole.start()];
-        filled(pieces, &found, &mut out);
+        expand(pieces, &found, &mut out);
         from = whole.end();
         has_replaced = true;
     }

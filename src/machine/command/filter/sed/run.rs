@@ -1,178 +1,175 @@
-//! A script of `sed` at work, line by line.
+//! Executes a `sed` script, line by line.
 
 use std::sync::Arc;
 
-use super::command::{Action, Address, Command, Until};
-use super::replace::replaced;
-use super::script::read;
+use super::command::{Action, Address, Command, RangeEnd};
+use super::replace::substitute;
+use super::script::parse_script;
 use crate::image::executable::Flavour;
 
-/// Commands between two looks at the clock: a script may go round for ever.
-const SLICE: usize = 2_000;
-/// A pattern space that is larger is more than anybody can hold.
+/// Execution yields after this many commands, because a script may loop forever.
+const COMMANDS_PER_SLICE: usize = 2_000;
+/// The limit for the pattern and hold spaces together, in bytes.
 const SPACE_MAX: usize = 8 << 20;
 
-/// How far a range of lines is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Range {
+enum RangeState {
     Outside,
     Inside,
     /// Up to this line.
     To(usize),
 }
 
-/// Where a range stands before the first line: with GNU's `0,/…/` it has begun, so that the first line may end it.
-fn at_start(command: &Command, flavour: Flavour) -> Range {
+/// GNU's `0,/…/` starts out active, so that the first line can end it.
+fn initial_range_state(command: &Command, flavour: Flavour) -> RangeState {
     match (&command.first, &command.until) {
-        (Some(Address::Line(0)), Some(Until::Address(Address::Match(_)))) if flavour == Flavour::Gnu => Range::Inside,
-        _ => Range::Outside,
+        (Some(Address::Line(0)), Some(RangeEnd::Address(Address::Match(_)))) if flavour == Flavour::Gnu => {
+            RangeState::Inside
+        }
+        _ => RangeState::Outside,
     }
 }
 
-/// A `sed` at work.
 #[derive(Clone, Debug)]
 pub struct Sed {
     script: Arc<Vec<Command>>,
-    ranges: Vec<Range>,
+    ranges: Vec<RangeState>,
     is_quiet: bool,
-    /// The script asks for the last line: each line waits until the next has come.
+    /// The script uses the address `$`, so each line is held back until the next arrives.
     looks_ahead: bool,
-    ahead: Option<String>,
-    number: usize,
+    lookahead: Option<String>,
+    line_number: usize,
     is_last: bool,
-    space: String,
-    hold: String,
-    /// Texts that follow the line.
+    pattern_space: String,
+    hold_space: String,
+    /// Text queued by `a` for the end of the cycle.
     appended: Vec<String>,
     has_replaced: bool,
-    /// Where it goes on in the middle of a line.
-    goes_on: Option<usize>,
+    /// The index of the next command of a suspended cycle.
+    resume_at: Option<usize>,
     /// `n` and `N` wait for the next line.
     wants_line: Option<(usize, bool)>,
-    quits: Option<i32>,
+    quit_code: Option<i32>,
 }
 
 impl Sed {
-    /// A script that has seen no line yet.
-    ///
-    /// # Errors
-    /// What is wrong with it.
     pub fn new(script: &str, is_extended: bool, is_quiet: bool, flavour: Flavour) -> Result<Self, String> {
-        let script = read(script, is_extended, flavour)?;
+        let script = parse_script(script, is_extended, flavour)?;
         let is_last = |address: &Address| matches!(address, Address::Last);
         let looks_ahead = script.iter().any(|command| {
             command.first.as_ref().is_some_and(is_last)
-                || matches!(&command.until, Some(Until::Address(address)) if is_last(address))
+                || matches!(&command.until, Some(RangeEnd::Address(address)) if is_last(address))
         });
         Ok(Self {
-            ranges: script.iter().map(|command| at_start(command, flavour)).collect(),
+            ranges: script.iter().map(|command| initial_range_state(command, flavour)).collect(),
             script: Arc::new(script),
             is_quiet,
             looks_ahead,
-            ahead: None,
-            number: 0,
+            lookahead: None,
+            line_number: 0,
             is_last: false,
-            space: String::new(),
-            hold: String::new(),
+            pattern_space: String::new(),
+            hold_space: String::new(),
             appended: Vec::new(),
             has_replaced: false,
-            goes_on: None,
+            resume_at: None,
             wants_line: None,
-            quits: None,
+            quit_code: None,
         })
     }
 
-    /// Whether it is still at work on a line.
+    /// Whether a cycle is suspended.
     #[must_use]
     pub fn is_busy(&self) -> bool {
-        self.goes_on.is_some()
+        self.resume_at.is_some()
     }
 
-    /// Whether it holds more than anybody can.
     #[must_use]
-    pub fn is_full(&self) -> bool {
-        self.space.len() + self.hold.len() > SPACE_MAX
+    pub fn is_out_of_memory(&self) -> bool {
+        self.pattern_space.len() + self.hold_space.len() > SPACE_MAX
     }
 
-    /// One line; `false` when no more is wanted.
-    pub fn line(&mut self, line: String, out: &mut Vec<u8>) -> bool {
-        if self.quits.is_some() {
+    /// Returns `false` if no more input is needed.
+    pub fn feed_line(&mut self, line: String, out: &mut Vec<u8>) -> bool {
+        if self.quit_code.is_some() {
             return false;
         }
-        let line = if self.looks_ahead { self.ahead.replace(line) } else { Some(line) };
+        let line = if self.looks_ahead { self.lookahead.replace(line) } else { Some(line) };
         if let Some(line) = line {
-            self.take(line, out);
+            self.process_line(line, out);
         }
-        self.quits.is_none()
+        self.quit_code.is_none()
     }
 
-    /// The end of the input; the exit code.
+    /// Handles the end of the input and returns the exit code.
     pub fn finish(&mut self, out: &mut Vec<u8>) -> i32 {
-        if self.quits.is_none() {
-            if let Some(line) = self.ahead.take() {
+        if self.quit_code.is_none() {
+            if let Some(line) = self.lookahead.take() {
                 self.is_last = true;
-                self.take(line, out);
+                self.process_line(line, out);
             }
-            // There is no next line: what is there is shown, and that is all.
+            // `N` without a next line prints the pattern space and stops.
             if !self.is_busy() && self.wants_line.take().is_some_and(|(_, is_appended)| is_appended) {
-                self.end_line(out);
+                self.end_cycle(out);
             }
         }
-        self.quits.unwrap_or(0)
+        self.quit_code.unwrap_or(0)
     }
 
-    fn take(&mut self, line: String, out: &mut Vec<u8>) {
-        self.number += 1;
+    fn process_line(&mut self, line: String, out: &mut Vec<u8>) {
+        self.line_number += 1;
         let from = match self.wants_line.take() {
             Some((from, true)) => {
-                self.space.push('\n');
-                self.space += &line;
+                self.pattern_space.push('\n');
+                self.pattern_space += &line;
                 from
             }
             Some((from, false)) => {
-                self.space = line;
+                self.pattern_space = line;
                 from
             }
             None => {
-                self.space = line;
+                self.pattern_space = line;
                 self.has_replaced = false;
                 0
             }
         };
-        self.goes_on = Some(from);
-        self.go_on(out);
+        self.resume_at = Some(from);
+        self.resume(out);
     }
 
-    /// Goes on with the line under way, for a while.
-    pub fn go_on(&mut self, out: &mut Vec<u8>) {
+    /// Runs the current cycle for at most one slice.
+    pub fn resume(&mut self, out: &mut Vec<u8>) {
         let script = Arc::clone(&self.script);
-        let Some(mut at) = self.goes_on.take() else { return };
-        for _ in 0..SLICE {
-            let Some(command) = script.get(at) else { return self.end_line(out) };
+        let Some(mut at) = self.resume_at.take() else { return };
+        for _ in 0..COMMANDS_PER_SLICE {
+            let Some(command) = script.get(at) else { return self.end_cycle(out) };
             let applies = self.applies(command, at) != command.is_negated;
             at += 1;
             match (&command.action, applies) {
-                (Action::Group(behind), false) => at = *behind,
+                (Action::Group(group_end), false) => at = *group_end,
                 (_, false) => {}
-                (action, true) => match self.act(action, at, out) {
+                (action, true) => match self.execute(action, at, out) {
                     Some(next) => at = next,
                     None => return,
                 },
             }
-            if self.is_full() {
+            if self.is_out_of_memory() {
                 return;
             }
         }
-        self.goes_on = Some(at);
+        self.resume_at = Some(at);
     }
 
     fn matches(&self, address: &Address) -> bool {
         match address {
-            Address::Line(line) => *line == self.number,
+            Address::Line(line) => *line == self.line_number,
             Address::Last => self.is_last,
-            Address::Match(regex) => regex.is_match(&self.space),
-            Address::Step(first, 0) => *first == self.number,
-            Address::Step(first, step) => self.number >= *first && (self.number - first).is_multiple_of(*step),
+            Address::Match(regex) => regex.is_match(&self.pattern_space),
+            Address::Step(first, 0) => *first == self.line_number,
+            Address::Step(first, step) => {
+                self.line_number >= *first && (self.line_number - first).is_multiple_of(*step)
+            }
         }
     }
 
@@ -180,99 +177,98 @@ impl Sed {
         let Some(first) = &command.first else { return true };
         let Some(until) = &command.until else { return self.matches(first) };
         match self.ranges[at] {
-            Range::Outside => {
+            RangeState::Outside => {
                 if !self.matches(first) {
                     return false;
                 }
                 self.ranges[at] = match until {
-                    Until::Count(count) => Range::To(self.number.saturating_add(*count)),
-                    // A line that lies behind ends the range where it began.
-                    Until::Address(Address::Line(line)) => Range::To((*line).max(self.number)),
-                    Until::Address(_) => Range::Inside,
+                    RangeEnd::Count(count) => RangeState::To(self.line_number.saturating_add(*count)),
+                    // An end line that has already passed makes a one-line range.
+                    RangeEnd::Address(Address::Line(line)) => RangeState::To((*line).max(self.line_number)),
+                    RangeEnd::Address(_) => RangeState::Inside,
                 };
             }
-            Range::Inside => {
-                if matches!(until, Until::Address(address) if self.matches(address)) {
-                    self.ranges[at] = Range::Outside;
+            RangeState::Inside => {
+                if matches!(until, RangeEnd::Address(address) if self.matches(address)) {
+                    self.ranges[at] = RangeState::Outside;
                 }
             }
-            Range::To(_) => {}
+            RangeState::To(_) => {}
         }
-        if let Range::To(line) = self.ranges[at]
-            && self.number >= line
+        if let RangeState::To(line) = self.ranges[at]
+            && self.line_number >= line
         {
-            self.ranges[at] = Range::Outside;
+            self.ranges[at] = RangeState::Outside;
         }
         true
     }
 
-    fn say(&self, text: &str, out: &mut Vec<u8>) {
+    fn print_line(&self, text: &str, out: &mut Vec<u8>) {
         out.extend_from_slice(text.as_bytes());
         out.push(b'\n');
     }
 
-    /// The end of the script for this line.
-    fn end_line(&mut self, out: &mut Vec<u8>) {
+    fn end_cycle(&mut self, out: &mut Vec<u8>) {
         if !self.is_quiet {
-            self.say(&self.space, out);
+            self.print_line(&self.pattern_space, out);
         }
-        self.say_appended(out);
+        self.print_appended(out);
     }
 
-    fn say_appended(&mut self, out: &mut Vec<u8>) {
+    fn print_appended(&mut self, out: &mut Vec<u8>) {
         for text in std::mem::take(&mut self.appended) {
-            self.say(&text, out);
+            self.print_line(&text, out);
         }
     }
 
-    /// Does what a command says; where the script goes on, or `None` when the line is done with.
-    fn act(&mut self, action: &Action, next: usize, out: &mut Vec<u8>) -> Option<usize> {
+    /// Returns the index of the next command, or `None` if this line is finished.
+    fn execute(&mut self, action: &Action, next: usize, out: &mut Vec<u8>) -> Option<usize> {
         match action {
             Action::Group(_) | Action::EndGroup | Action::Label => {}
-            Action::Substitute { regex, replacement, number, is_everywhere, prints } => {
-                if let Some(text) = replaced(&self.space, regex, replacement, *number, *is_everywhere) {
-                    self.space = text;
+            Action::Substitute { regex, replacement, occurrence: number, is_global, prints } => {
+                if let Some(text) = substitute(&self.pattern_space, regex, replacement, *number, *is_global) {
+                    self.pattern_space = text;
                     self.has_replaced = true;
                     if *prints {
-                        self.say(&self.space, out);
+                        self.print_line(&self.pattern_space, out);
                     }
                 }
             }
             Action::Translate(pairs) => {
                 let other = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |(_, to)| *to);
-                self.space = self.space.chars().map(other).collect();
+                self.pattern_space = self.pattern_space.chars().map(other).collect();
             }
             Action::Delete => {
-                self.say_appended(out);
+                self.print_appended(out);
                 return None;
             }
             Action::DeleteFirst => {
-                self.say_appended(out);
-                // The rest is gone through once more without another line.
-                self.space = self.space.split_once('\n')?.1.to_owned();
+                self.print_appended(out);
+                // Restart the cycle on the remainder, without reading a line.
+                self.pattern_space = self.pattern_space.split_once('\n')?.1.to_owned();
                 return Some(0);
             }
-            Action::Print => self.say(&self.space, out),
-            Action::PrintFirst => self.say(self.space.split('\n').next().unwrap_or_default(), out),
+            Action::Print => self.print_line(&self.pattern_space, out),
+            Action::PrintFirst => self.print_line(self.pattern_space.split('\n').next().unwrap_or_default(), out),
             Action::Quit { code, prints } => {
                 if *prints {
-                    self.end_line(out);
+                    self.end_cycle(out);
                 }
-                self.quits = Some(*code);
+                self.quit_code = Some(*code);
                 return None;
             }
             Action::Append(text) => self.appended.push(text.clone()),
-            Action::Insert(text) => self.say(text, out),
+            Action::Insert(text) => self.print_line(text, out),
             Action::Change(text) => {
-                // Of a range only the last line is replaced, the others vanish.
-                if self.ranges[next - 1] == Range::Outside {
-                    self.say(text, out);
+                // For a range, the text is printed once, at its last line.
+                if self.ranges[next - 1] == RangeState::Outside {
+                    self.print_line(text, out);
                 }
                 return None;
             }
-            Action::Number => self.say(&self.number.to_string(), out),
+            Action::PrintLineNumber => self.print_line(&self.line_number.to_string(), out),
             Action::Next => {
-                self.end_line(out);
+                self.end_cycle(out);
                 self.wants_line = Some((next, false));
                 return None;
             }
@@ -280,13 +276,13 @@ impl Sed {
                 self.wants_line = Some((next, true));
                 return None;
             }
-            Action::Hold => self.hold.clone_from(&self.space),
-            Action::HoldAppend => self.hold = format!("{}\n{}", self.hold, self.space),
-            Action::Get => self.space.clone_from(&self.hold),
-            Action::GetAppend => self.space = format!("{}\n{}", self.space, self.hold),
-            Action::Exchange => std::mem::swap(&mut self.hold, &mut self.space),
+            Action::Hold => self.hold_space.clone_from(&self.pattern_space),
+            Action::HoldAppend => self.hold_space = format!("{}\n{}", self.hold_space, self.pattern_space),
+            Action::Get => self.pattern_space.clone_from(&self.hold_space),
+            Action::GetAppend => self.pattern_space = format!("{}\n{}", self.pattern_space, self.hold_space),
+            Action::Exchange => std::mem::swap(&mut self.hold_space, &mut self.pattern_space),
             Action::Branch(to) => return Some(to.unwrap_or(self.script.len())),
-            Action::BranchIf(to) => {
+            Action::BranchIfSubstituted(to) => {
                 if std::mem::take(&mut self.has_replaced) {
                     return Some(to.unwrap_or(self.script.len()));
                 }

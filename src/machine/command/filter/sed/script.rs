@@ -1,69 +1,65 @@
-//! A script of `sed` taken apart.
+//! The parser of `sed` scripts.
 
 use std::collections::BTreeMap;
 
 use regex::Regex;
 
-use super::command::{Action, Address, Command, Until};
-use crate::command::posix::{Syntax, translated};
+use super::command::{Action, Address, Command, RangeEnd};
+use crate::command::posix_regex::{Syntax, translate_regex};
 use crate::image::executable::Flavour;
 
-struct Reader<'t> {
+struct Parser<'t> {
     rest: &'t str,
     length: usize,
     syntax: Syntax,
     flavour: Flavour,
-    last: Option<Regex>,
+    last_regex: Option<Regex>,
     commands: Vec<Command>,
-    open: Vec<usize>,
+    open_groups: Vec<usize>,
     labels: BTreeMap<String, usize>,
     jumps: Vec<(usize, String)>,
 }
 
-type Parsed<T> = Result<T, String>;
+type ParseResult<T> = Result<T, String>;
 
-/// Reads a script.
-///
-/// # Errors
-/// The complaint.
-pub(super) fn read(text: &str, is_extended: bool, flavour: Flavour) -> Parsed<Vec<Command>> {
+pub(super) fn parse_script(text: &str, is_extended: bool, flavour: Flavour) -> ParseResult<Vec<Command>> {
     let syntax = if is_extended { Syntax::Extended } else { Syntax::Basic };
-    let mut reader = Reader {
+    let mut parser = Parser {
         rest: text,
         length: text.len(),
         syntax,
         flavour,
-        last: None,
+        last_regex: None,
         commands: Vec::new(),
-        open: Vec::new(),
+        open_groups: Vec::new(),
         labels: BTreeMap::new(),
         jumps: Vec::new(),
     };
-    while reader.skip(|c| c.is_whitespace() || c == ';') {
-        reader.command()?;
+    while parser.skip(|c| c.is_whitespace() || c == ';') {
+        parser.command()?;
     }
-    reader.finish()
+    parser.finish()
 }
 
-impl<'t> Reader<'t> {
-    /// Leaves signs out; whether anything is left.
-    fn skip(&mut self, is_idle: fn(char) -> bool) -> bool {
-        self.rest = self.rest.trim_start_matches(is_idle);
+impl<'t> Parser<'t> {
+    /// Skips characters and returns whether any input is left.
+    fn skip(&mut self, is_skipped: fn(char) -> bool) -> bool {
+        self.rest = self.rest.trim_start_matches(is_skipped);
         !self.rest.is_empty()
     }
 
-    fn take(&mut self, sign: char) -> bool {
-        let found = self.rest.strip_prefix(sign);
+    fn eat(&mut self, expected: char) -> bool {
+        let found = self.rest.strip_prefix(expected);
         self.rest = found.unwrap_or(self.rest);
         found.is_some()
     }
 
-    fn wrong<T>(&self, gnu: &str, busybox: &str) -> Parsed<T> {
-        self.wrong_behind(0, gnu, busybox)
+    fn error<T>(&self, gnu: &str, busybox: &str) -> ParseResult<T> {
+        self.error_at_offset(0, gnu, busybox)
     }
 
-    /// The same so many bytes further on.
-    fn wrong_behind<T>(&self, bytes: usize, gnu: &str, busybox: &str) -> Parsed<T> {
+    /// An error located `bytes` after the current position.
+    fn error_at_offset<T>(&self, bytes: usize, gnu: &str, busybox: &str) -> ParseResult<T> {
         Err(match self.flavour {
             Flavour::Gnu => format!("-e expression #1, char {}: {gnu}", self.length - self.rest.len() + bytes),
             Flavour::Busybox => busybox.to_owned(),
@@ -77,32 +73,32 @@ impl<'t> Reader<'t> {
         number
     }
 
-    fn address(&mut self) -> Parsed<Option<Address>> {
+    fn address(&mut self) -> ParseResult<Option<Address>> {
         if let Some(first) = self.number() {
-            if self.take('~') {
+            if self.eat('~') {
                 return Ok(Some(Address::Step(first, self.number().unwrap_or(0))));
             }
             return Ok(Some(Address::Line(first)));
         }
-        if self.take('$') {
+        if self.eat('$') {
             return Ok(Some(Address::Last));
         }
         let mut delimiter = '/';
-        if !self.take(delimiter) {
-            if !self.take('\\') {
+        if !self.eat(delimiter) {
+            if !self.eat('\\') {
                 return Ok(None);
             }
-            // Without a sign behind the backslash there is no pattern either.
+            // A backslash at the end of the script is reported below as an unterminated regex.
             delimiter = self.rest.chars().next().unwrap_or(delimiter);
-            self.take(delimiter);
+            self.eat(delimiter);
         }
-        let pattern = self.until(delimiter)?;
-        let ignores_case = self.take('I');
+        let pattern = self.read_delimited(delimiter)?;
+        let ignores_case = self.eat('I');
         self.regex(&pattern, ignores_case).map(|regex| Some(Address::Match(regex)))
     }
 
-    /// What stands up to a delimiter; with a backslash before it, it is itself.
-    fn until(&mut self, delimiter: char) -> Parsed<String> {
+    /// Reads up to the next unescaped delimiter.
+    fn read_delimited(&mut self, delimiter: char) -> ParseResult<String> {
         let (mut text, mut is_escaped, mut is_in_brackets) = (String::new(), false, false);
         for (at, c) in self.rest.char_indices() {
             if is_escaped {
@@ -130,58 +126,58 @@ impl<'t> Reader<'t> {
             }
         }
         self.rest = "";
-        self.wrong("unterminated address regex", &format!("unmatched '{delimiter}'"))
+        self.error("unterminated address regex", &format!("unmatched '{delimiter}'"))
     }
 
-    fn regex(&mut self, pattern: &str, ignores_case: bool) -> Parsed<Regex> {
+    fn regex(&mut self, pattern: &str, ignores_case: bool) -> ParseResult<Regex> {
         if pattern.is_empty() {
-            return match &self.last {
-                Some(last) => Ok(last.clone()),
-                None => self.wrong("no previous regular expression", "no previous regexp"),
+            return match &self.last_regex {
+                Some(last_regex) => Ok(last_regex.clone()),
+                None => self.error("no previous regular expression", "no previous regexp"),
             };
         }
         let case = if ignores_case { "(?i)" } else { "" };
-        let Ok(regex) = Regex::new(&format!("{case}{}", translated(pattern, self.syntax))) else {
-            return self.wrong("Invalid regular expression", &format!("bad regex '{pattern}'"));
+        let Ok(regex) = Regex::new(&format!("{case}{}", translate_regex(pattern, self.syntax))) else {
+            return self.error("Invalid regular expression", &format!("bad regex '{pattern}'"));
         };
-        self.last = Some(regex.clone());
+        self.last_regex = Some(regex.clone());
         Ok(regex)
     }
 
-    fn command(&mut self) -> Parsed<()> {
+    fn command(&mut self) -> ParseResult<()> {
         let first = self.address()?;
         self.skip(|c| c == ' ');
         let mut until = None;
-        if first.is_some() && self.take(',') {
+        if first.is_some() && self.eat(',') {
             self.skip(|c| c == ' ');
-            until = if self.take('+') {
-                Some(Until::Count(self.number().unwrap_or(0)))
+            until = if self.eat('+') {
+                Some(RangeEnd::Count(self.number().unwrap_or(0)))
             } else {
-                self.address()?.map(Until::Address)
+                self.address()?.map(RangeEnd::Address)
             };
             if until.is_none() {
-                return self.wrong("unexpected `,'", "no address after comma");
+                return self.error("unexpected `,'", "no address after comma");
             }
         }
         self.skip(|c| c == ' ');
-        let is_negated = self.take('!');
+        let is_negated = self.eat('!');
         self.skip(|c| c == ' ' || c == '!');
-        let Some(letter) = self.rest.chars().next() else { return self.wrong("missing command", "missing command") };
+        let Some(letter) = self.rest.chars().next() else { return self.error("missing command", "missing command") };
         self.rest = &self.rest[letter.len_utf8()..];
         let action = self.action(letter)?;
         self.commands.push(Command { first, until, is_negated, action });
         Ok(())
     }
 
-    fn action(&mut self, letter: char) -> Parsed<Action> {
+    fn action(&mut self, letter: char) -> ParseResult<Action> {
         Ok(match letter {
             '{' => {
-                self.open.push(self.commands.len());
+                self.open_groups.push(self.commands.len());
                 Action::Group(0)
             }
             '}' => {
-                let Some(begin) = self.open.pop() else { return self.wrong("unexpected `}'", "unexpected '}'") };
-                self.commands[begin].action = Action::Group(self.commands.len());
+                let Some(start) = self.open_groups.pop() else { return self.error("unexpected `}'", "unexpected '}'") };
+                self.commands[start].action = Action::Group(self.commands.len());
                 Action::EndGroup
             }
             's' => return self.substitute(),
@@ -198,7 +194,7 @@ impl<'t> Reader<'t> {
             'a' => Action::Append(self.text()),
             'i' => Action::Insert(self.text()),
             'c' => Action::Change(self.text()),
-            '=' => Action::Number,
+            '=' => Action::PrintLineNumber,
             'n' => Action::Next,
             'N' => Action::NextAppend,
             'h' => Action::Hold,
@@ -216,14 +212,14 @@ impl<'t> Reader<'t> {
                 if !label.is_empty() {
                     self.jumps.push((self.commands.len(), label));
                 }
-                if letter == 'b' { Action::Branch(None) } else { Action::BranchIf(None) }
+                if letter == 'b' { Action::Branch(None) } else { Action::BranchIfSubstituted(None) }
             }
             '#' => {
                 self.rest = self.rest.split_once('\n').map_or("", |(_, rest)| rest);
                 Action::Label
             }
             other => {
-                return self.wrong(&format!("unknown command: `{other}'"), &format!("unsupported command {other}"));
+                return self.error(&format!("unknown command: `{other}'"), &format!("unsupported command {other}"));
             }
         })
     }
@@ -236,7 +232,7 @@ impl<'t> Reader<'t> {
         label
     }
 
-    /// The text behind `a`, `i` and `c`: the rest of the line, or the next line after a backslash.
+    /// The text after `a`, `i` and `c`: the rest of the line, or the next line after a backslash.
     fn text(&mut self) -> String {
         self.skip(|c| c == ' ' || c == '\t');
         if let Some(rest) = self.rest.strip_prefix('\\') {
@@ -258,62 +254,62 @@ impl<'t> Reader<'t> {
         text
     }
 
-    fn delimiter(&mut self, command: char) -> Parsed<char> {
+    fn delimiter(&mut self, command: char) -> ParseResult<char> {
         match self.rest.chars().next() {
             Some(delimiter) if delimiter != '\n' && delimiter != '\\' => {
                 self.rest = &self.rest[delimiter.len_utf8()..];
                 Ok(delimiter)
             }
-            _ => self.wrong(&format!("unterminated `{command}' command"), &format!("bad format in {command} command")),
+            _ => self.error(&format!("unterminated `{command}' command"), &format!("bad format in {command} command")),
         }
     }
 
-    fn substitute(&mut self) -> Parsed<Action> {
+    fn substitute(&mut self) -> ParseResult<Action> {
         let delimiter = self.delimiter('s')?;
-        let unterminated = |this: &Self| this.wrong("unterminated `s' command", &format!("unmatched '{delimiter}'"));
-        let Ok(pattern) = self.until(delimiter) else { return unterminated(self) };
-        let Some(end) = super::replace::end(self.rest, delimiter) else {
+        let unterminated = |this: &Self| this.error("unterminated `s' command", &format!("unmatched '{delimiter}'"));
+        let Ok(pattern) = self.read_delimited(delimiter) else { return unterminated(self) };
+        let Some(end) = super::replace::find_end(self.rest, delimiter) else {
             self.rest = "";
             return unterminated(self);
         };
-        let replacement = super::replace::read(&self.rest[..end], delimiter);
+        let replacement = super::replace::parse(&self.rest[..end], delimiter);
         self.rest = &self.rest[end + delimiter.len_utf8()..];
-        let (mut number, mut is_everywhere, mut prints, mut ignores_case) = (1, false, false, false);
+        let (mut number, mut is_global, mut prints, mut ignores_case) = (1, false, false, false);
         loop {
             if let Some(given) = self.number() {
                 number = given;
-            } else if self.take('g') {
-                is_everywhere = true;
-            } else if self.take('p') {
+            } else if self.eat('g') {
+                is_global = true;
+            } else if self.eat('p') {
                 prints = true;
-            } else if self.take('i') || self.take('I') {
+            } else if self.eat('i') || self.eat('I') {
                 ignores_case = true;
             } else {
                 break;
             }
         }
         if self.rest.starts_with(|c: char| !c.is_whitespace() && !";}#".contains(c)) {
-            return self.wrong_behind(1, "unknown option to `s'", "bad option in substitution expression");
+            return self.error_at_offset(1, "unknown option to `s'", "bad option in substitution expression");
         }
         let regex = self.regex(&pattern, ignores_case)?;
-        Ok(Action::Substitute { regex, replacement, number, is_everywhere, prints })
+        Ok(Action::Substitute { regex, replacement, occurrence: number, is_global, prints })
     }
 
-    fn translate(&mut self) -> Parsed<Action> {
+    fn translate(&mut self) -> ParseResult<Action> {
         let delimiter = self.delimiter('y')?;
-        let (from, to) = (self.until(delimiter)?, self.until(delimiter)?);
-        let signs = |text: &str| crate::shell::escape::unescape(text, false).0.chars().collect::<Vec<_>>();
-        let (from, to) = (signs(&from), signs(&to));
+        let (from, to) = (self.read_delimited(delimiter)?, self.read_delimited(delimiter)?);
+        let characters = |text: &str| crate::shell::escape::unescape(text, false).0.chars().collect::<Vec<_>>();
+        let (from, to) = (characters(&from), characters(&to));
         if from.len() != to.len() {
             return self
-                .wrong("strings for `y' command are different lengths", "y command strings have different lengths");
+                .error("strings for `y' command are different lengths", "y command strings have different lengths");
         }
         Ok(Action::Translate(from.into_iter().zip(to).collect()))
     }
 
-    fn finish(mut self) -> Parsed<Vec<Command>> {
-        if !self.open.is_empty() {
-            return self.wrong("unmatched `{'", "unmatched '{'");
+    fn finish(mut self) -> ParseResult<Vec<Command>> {
+        if !self.open_groups.is_empty() {
+            return self.error("unmatched `{'", "unmatched '{'");
         }
         for (at, label) in std::mem::take(&mut self.jumps) {
             let Some(to) = self.labels.get(&label).copied() else {
@@ -324,7 +320,7 @@ impl<'t> Reader<'t> {
                     Flavour::Busybox => format!("can't find label for jump to '{label}'"),
                 });
             };
-            if let Action::Branch(target) | Action::BranchIf(target) = &mut self.commands[at].action {
+            if let Action::Branch(target) | Action::BranchIfSubstituted(target) = &mut self.commands[at].action {
                 *target = Some(to);
             }
         }

@@ -1,28 +1,28 @@
-//! Which file a filter reads next, and what it says when it cannot.
+//! Opens the input files of a filter in turn, and reports those that cannot be read.
 
 use std::sync::Arc;
 
-use super::{Run, Work};
-use crate::command::filter::plan::Wanted;
-use crate::fs::view::Found;
+use super::{State, ToolProcess};
+use crate::command::filter::parse::FileSelection;
+use crate::fs::view::NodeRef;
 use crate::fs::{Errno, path};
 use crate::image::Tool;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
-use crate::kernel::descriptor::{Mode, OpenId};
+use crate::kernel::descriptor::{OpenId, OpenMode};
 use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
 
-impl Run {
-    /// This input is read: goes on to the next, or ends.
+impl ToolProcess {
+    /// At EOF: moves on to the next input, or exits.
     pub(super) fn next_input(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
-        if !stream.rest.is_empty() {
-            // The last line of a file need not have an end.
-            let line = std::mem::take(&mut stream.rest);
+        let State::Filter(stream) = &mut self.state else { return None };
+        if !stream.line_buffer.is_empty() {
+            // The last line may lack a newline.
+            let line = std::mem::take(&mut stream.line_buffer);
             stream.searched = 0;
-            if !stream.filter.line(&line, &mut self.unwritten[0]) && stream.fresh.is_none() {
-                return self.had_enough(host, kernel);
+            if !stream.filter.feed_line(&line, &mut self.unwritten[0]) && stream.initial_filter.is_none() {
+                return self.stop_reading(host, kernel);
             }
             if stream.filter.is_busy() {
                 return None;
@@ -33,19 +33,19 @@ impl Run {
             if stream.filter.is_busy() {
                 return None;
             }
-            let code = if stream.failed > 0 { stream.failed } else { code };
-            return self.done(code, "");
+            let code = if stream.error_code > 0 { stream.error_code } else { code };
+            return self.finish(code, "");
         }
         if stream.next_file > 0
-            && let Some(fresh) = stream.fresh.clone()
+            && let Some(initial) = stream.initial_filter.clone()
         {
             stream.filter.finish(&mut self.unwritten[0]);
-            stream.filter = *fresh;
+            stream.filter = *initial;
         }
-        if std::mem::take(&mut stream.is_deep) {
-            stream.files = all_files(std::mem::take(&mut stream.files), &stream.wanted, host, kernel);
+        if std::mem::take(&mut stream.is_recursive) {
+            stream.files = expand_directories(std::mem::take(&mut stream.files), &stream.selection, host, kernel);
             if stream.files.is_empty() {
-                return self.done(1, "");
+                return self.finish(1, "");
             }
         }
         self.open_input(host, kernel)
@@ -53,49 +53,48 @@ impl Run {
 
     /// Opens the next file; without any it is standard input.
     fn open_input(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
+        let State::Filter(stream) = &mut self.state else { return None };
         let file = stream.files.get(stream.next_file).cloned();
         stream.next_file += 1;
         let process = kernel.sandbox.processes.get(&host)?;
         let cwd = Arc::clone(&process.cwd);
         let result = match file.as_deref() {
             None | Some("-") => process.descriptors.get(&0).copied().ok_or(Errno::BadDescriptor),
-            Some(file) => kernel.open_path(host, &path::absolute(&cwd, file), Mode::Read),
+            Some(file) => kernel.open_path(host, &path::absolute(&cwd, file), OpenMode::Read),
         };
         match result {
             Ok(open) => {
-                self.begin_input(file.as_deref(), open);
+                self.start_input(file.as_deref(), open);
                 if file.is_some_and(|file| file != "-") {
-                    kernel.hold(host, open);
+                    kernel.install_descriptor(host, open);
                 }
             }
-            Err(error) => self.miss_input(&file.unwrap_or_default(), error),
+            Err(error) => self.skip_unreadable_input(&file.unwrap_or_default(), error),
         }
         None
     }
 
-    fn begin_input(&mut self, file: Option<&str>, open: OpenId) {
-        let Work::Filter(stream) = &mut self.work else { return };
+    fn start_input(&mut self, file: Option<&str>, open: OpenId) {
+        let State::Filter(stream) = &mut self.state else { return };
         stream.input = Some(open);
-        stream.filter.begin(file, &mut self.unwritten[0]);
-        if stream.fresh.is_some() {
+        stream.filter.start_file(file, &mut self.unwritten[0]);
+        if stream.initial_filter.is_some() {
             let between = if stream.next_file > 1 { "\n" } else { "" };
             let title = format!("{between}==> {} <==\n", file.unwrap_or("standard input"));
             self.unwritten[0].extend_from_slice(title.as_bytes());
         }
     }
 
-    /// A file that cannot be read is complained about and passed over.
-    fn miss_input(&mut self, file: &str, error: Errno) {
-        let Work::Filter(stream) = &mut self.work else { return };
+    fn skip_unreadable_input(&mut self, file: &str, error: Errno) {
+        let State::Filter(stream) = &mut self.state else { return };
         stream.input = None;
         if stream.is_silent {
-            stream.failed = 2;
+            stream.error_code = 2;
             return;
         }
-        stream.failed = if &*self.tool.name == "grep" { 2 } else { 1 };
-        let complaint = format!("{}: {}\n", self.tool.name, cannot_read(&self.tool, file, error));
-        self.unwritten[1].extend_from_slice(complaint.as_bytes());
+        stream.error_code = if &*self.tool.name == "grep" { 2 } else { 1 };
+        let message = format!("{}: {}\n", self.tool.name, cannot_read(&self.tool, file, error));
+        self.unwritten[1].extend_from_slice(message.as_bytes());
     }
 }
 
@@ -111,25 +110,30 @@ fn cannot_read(tool: &Tool, file: &str, error: Errno) -> String {
     }
 }
 
-/// The files of folders, at any depth; files as they are.
-fn all_files(roots: Vec<String>, wanted: &Wanted, host: HostPid, kernel: &mut Kernel<'_>) -> Vec<String> {
+/// Recursively replaces directories with the files in them.
+fn expand_directories(
+    roots: Vec<String>,
+    selection: &FileSelection,
+    host: HostPid,
+    kernel: &mut Kernel<'_>,
+) -> Vec<String> {
     let Some(process) = kernel.sandbox.processes.get(&host) else { return roots };
     let (Some(container), user, cwd) = (process.container, process.user, Arc::clone(&process.cwd)) else {
         return roots;
     };
     let Some(view) = kernel.view(container, user) else { return roots };
     let mut files = Vec::new();
-    let mut ahead: Vec<String> = roots.iter().rev().cloned().collect();
-    while let Some(file) = ahead.pop() {
+    let mut pending: Vec<String> = roots.iter().rev().cloned().collect();
+    while let Some(file) = pending.pop() {
         let is_root = roots.contains(&file);
         match view.find(&path::absolute(&cwd, &file)) {
-            Ok(Found::Directory(_)) if !is_root && !wanted.takes(&file, true) => {}
-            Ok(Found::Directory(_)) => {
+            Ok(NodeRef::Directory(_)) if !is_root && !selection.includes(&file, true) => {}
+            Ok(NodeRef::Directory(_)) => {
                 let names = view.list(&path::absolute(&cwd, &file)).unwrap_or_default();
                 let folder = file.trim_end_matches('/');
-                ahead.extend(names.iter().rev().map(|name| format!("{folder}/{name}")));
+                pending.extend(names.iter().rev().map(|name| format!("{folder}/{name}")));
             }
-            _ if wanted.takes(&file, false) => files.push(file),
+            _ if selection.includes(&file, false) => files.push(file),
             _ => {}
         }
     }

@@ -1,230 +1,232 @@
-//! A filter at work: its inputs one after the other (`input`), line by line or byte by byte.
+//! Drives a filter: feeds it its inputs in order (`input`), as lines or as bytes.
 
 mod input;
 
 use std::sync::Arc;
 
-use super::{LINE_EFFORT, Run, Work};
-use crate::command::filter::plan::Wanted;
-use crate::command::filter::{Filter, Plan};
+use super::{LINE_COST_FACTOR, State, ToolProcess};
+use crate::command::filter::parse::FileSelection;
+use crate::command::filter::{Filter, FilterCommand};
 use crate::fs::path;
 use crate::kernel::Kernel;
-use crate::kernel::descriptor::{Mode, OpenId, Read};
-use crate::kernel::process::{HostPid, Waiting};
+use crate::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
+use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
 
 /// How often `tail -f` looks at its file.
 const FOLLOW_PERIOD: SimDuration = SimDuration::from_secs(1);
 
-/// What a piece of a script that goes round costs, in bytes read.
-const BUSY_EFFORT: u64 = 50_000;
+/// The cost of one slice of a looping `sed` script, in bytes read.
+const SCRIPT_SLICE_COST: u64 = 50_000;
 
-/// Files and pipes are read in such pieces.
-const PIECE: usize = 4_096;
+const READ_SIZE: usize = 4_096;
 
-/// `/dev/zero` in such.
-const ZEROS_PIECE: usize = 65_536;
+const ZEROS_READ_SIZE: usize = 65_536;
 
-/// A filter that keeps what it reads keeps no more than this in podlab.
-const KEPT_MAX: u64 = 1 << 20;
+/// The most input that podlab stores for a filter that buffers everything.
+const BUFFERED_MAX: u64 = 1 << 20;
 
-/// Nor does any filter keep a longer line.
+/// The longest line that any filter buffers.
 const LINE_MAX: usize = 8 << 20;
 
 /// A filter with its inputs.
 #[derive(Clone, Debug)]
 pub(super) struct Stream {
     filter: Filter,
-    /// `head` and `tail` of several files begin anew with each.
-    fresh: Option<Box<Filter>>,
+    /// For `head` and `tail` of several files, which restart with each.
+    initial_filter: Option<Box<Filter>>,
     follows: bool,
-    is_deep: bool,
-    wanted: Wanted,
+    is_recursive: bool,
+    selection: FileSelection,
     is_silent: bool,
     files: Vec<String>,
     next_file: usize,
     input: Option<OpenId>,
     tee: Vec<OpenId>,
-    rest: Vec<u8>,
-    /// So much of it has no line end.
+    line_buffer: Vec<u8>,
+    /// The length of the prefix of `line_buffer` known to hold no newline.
     searched: usize,
-    failed: i32,
-    is_copying: bool,
-    /// Bytes read so far.
-    read: u64,
+    error_code: i32,
+    is_bytewise: bool,
+    bytes_read: u64,
 }
 
 impl Stream {
-    /// A filter that has read nothing yet.
-    pub(super) fn of(plan: Plan) -> Self {
-        let Plan { filter, files, follows, is_deep, wanted, is_silent } = plan;
-        let is_copying = filter.takes_bytes();
-        let begins_anew = matches!(
+    pub(super) fn new(command: FilterCommand) -> Self {
+        let FilterCommand { filter, files, follows, is_recursive, selection, is_silent } = command;
+        let is_bytewise = filter.takes_bytes();
+        let resets_per_file = matches!(
             filter,
             Filter::Head(_)
-                | Filter::HeadBut(..)
+                | Filter::HeadExceptLast(..)
                 | Filter::HeadBytes(_)
                 | Filter::Tail(..)
                 | Filter::TailBytes(..)
                 | Filter::TailFrom(..)
         );
-        let fresh = (begins_anew && files.len() > 1).then(|| Box::new(filter.clone()));
-        let (input, tee, rest) = (None, Vec::new(), Vec::new());
+        let initial_filter = (resets_per_file && files.len() > 1).then(|| Box::new(filter.clone()));
+        let (input, tee, line_buffer) = (None, Vec::new(), Vec::new());
         Self {
             filter,
-            fresh,
+            initial_filter,
             follows,
-            is_deep,
-            wanted,
+            is_recursive,
+            selection,
             is_silent,
             files,
             next_file: 0,
             input,
             tee,
-            rest,
+            line_buffer,
             searched: 0,
-            failed: 0,
-            is_copying,
-            read: 0,
+            error_code: 0,
+            is_bytewise,
+            bytes_read: 0,
         }
     }
 
-    /// Hands complete lines on until the filter has enough to do; `false` when it wants no more of them.
-    fn feed(&mut self, out: &mut Vec<u8>) -> bool {
+    /// Feeds complete lines until the filter is busy. Returns `false` if it needs no more.
+    fn feed_lines(&mut self, out: &mut Vec<u8>) -> bool {
         let (mut from, mut wants_more) = (0, true);
         while wants_more && !self.filter.is_busy() {
-            let begin = from.max(self.searched);
-            let Some(length) = self.rest[begin..].iter().position(|byte| *byte == b'\n') else {
-                self.searched = self.rest.len();
+            let start = from.max(self.searched);
+            let Some(length) = self.line_buffer[start..].iter().position(|byte| *byte == b'\n') else {
+                self.searched = self.line_buffer.len();
                 break;
             };
-            wants_more = self.filter.line(&self.rest[from..begin + length], out);
-            from = begin + length + 1;
+            wants_more = self.filter.feed_line(&self.line_buffer[from..start + length], out);
+            from = start + length + 1;
         }
-        self.rest.drain(..from);
+        self.line_buffer.drain(..from);
         self.searched = self.searched.saturating_sub(from);
         wants_more
     }
 }
 
-impl Run {
+impl ToolProcess {
     /// `tee [-a] [file…]`
-    pub(super) fn tee(&mut self, words: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let mode = if words.iter().any(|word| word == "-a") { Mode::Append } else { Mode::Write };
+    pub(super) fn tee(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let mode = if args.iter().any(|arg| arg == "-a") { OpenMode::Append } else { OpenMode::Write };
         let mut tee = Vec::new();
         let cwd = Arc::clone(&kernel.sandbox.processes.get(&host)?.cwd);
-        let mut failed = 0;
-        for file in words.iter().filter(|word| !word.starts_with('-')) {
+        let mut error_code = 0;
+        for file in args.iter().filter(|arg| !arg.starts_with('-')) {
             match kernel.open_path(host, &path::absolute(&cwd, file), mode) {
                 Ok(open) => tee.push(open),
                 Err(error) => {
-                    failed = 1;
+                    error_code = 1;
                     self.unwritten[1].extend_from_slice(format!("tee: {file}: {error}\n").as_bytes());
                 }
             }
         }
-        let (files, wanted) = (Vec::new(), Wanted::default());
-        let plan = Plan { filter: Filter::Cat, files, follows: false, is_deep: false, wanted, is_silent: false };
-        let stream = Stream { tee, failed, is_copying: true, ..Stream::of(plan) };
-        self.work = Work::Filter(Box::new(stream));
+        let (files, selection) = (Vec::new(), FileSelection::default());
+        let command = FilterCommand {
+            filter: Filter::Cat,
+            files,
+            follows: false,
+            is_recursive: false,
+            selection,
+            is_silent: false,
+        };
+        let stream = Stream { tee, error_code, is_bytewise: true, ..Stream::new(command) };
+        self.state = State::Filter(Box::new(stream));
         None
     }
 
     /// Reads a piece of the input and works on it.
-    pub(super) fn stream(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
-        if stream.filter.is_full() {
-            return self.hog(KEPT_MAX);
+    pub(super) fn step_filter(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let State::Filter(stream) = &mut self.state else { return None };
+        if stream.filter.is_out_of_memory() {
+            return self.become_memory_hog(BUFFERED_MAX);
         }
         if stream.filter.is_busy() {
-            // A script that goes round in one line pays for it as for a read.
-            self.moved += BUSY_EFFORT;
-            stream.filter.go_on(&mut self.unwritten[0]);
+            // A looping script is charged like a read.
+            self.uncharged_bytes += SCRIPT_SLICE_COST;
+            stream.filter.resume(&mut self.unwritten[0]);
             return None;
         }
-        if !stream.feed(&mut self.unwritten[0]) {
-            return self.had_enough(host, kernel);
+        if !stream.feed_lines(&mut self.unwritten[0]) {
+            return self.stop_reading(host, kernel);
         }
         let Some(input) = stream.input else { return self.next_input(host, kernel) };
-        match kernel.read(input, PIECE) {
-            Ok(Read::Bytes(bytes)) => self.take(&bytes, host, kernel),
-            Ok(Read::Zeros) => self.take_zeros(host, kernel),
-            Ok(Read::Wait(pipe)) => Some(Step::Wait(Waiting::Pipe(pipe), None)),
-            Ok(Read::End) if stream.follows => self.follow(kernel.now),
-            Ok(Read::End) => self.next_input(host, kernel),
+        match kernel.read(input, READ_SIZE) {
+            Ok(ReadOutcome::Bytes(bytes)) => self.on_bytes(&bytes, host, kernel),
+            Ok(ReadOutcome::Zeros) => self.on_zeros(host, kernel),
+            Ok(ReadOutcome::WouldBlock(pipe)) => Some(Step::Wait(WaitReason::Pipe(pipe), None)),
+            Ok(ReadOutcome::Eof) if stream.follows => self.follow(kernel.now),
+            Ok(ReadOutcome::Eof) => self.next_input(host, kernel),
             Err(error) => {
-                stream.failed = 1;
+                stream.error_code = 1;
                 self.unwritten[1].extend_from_slice(format!("{}: read error: {error}\n", self.tool.name).as_bytes());
                 self.next_input(host, kernel)
             }
         }
     }
 
-    /// Bytes have come: they go on as they are, or wait for the end of their line.
-    fn take(&mut self, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
-        self.moved += bytes.len() as u64;
-        stream.read += bytes.len() as u64;
-        if stream.read > KEPT_MAX && stream.filter.keeps_everything() {
-            // From here on only its size counts.
-            return self.hog(KEPT_MAX);
+    /// Passes bytes to a bytewise filter, or adds them to the line buffer.
+    fn on_bytes(&mut self, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let State::Filter(stream) = &mut self.state else { return None };
+        self.uncharged_bytes += bytes.len() as u64;
+        stream.bytes_read += bytes.len() as u64;
+        if stream.bytes_read > BUFFERED_MAX && stream.filter.buffers_all_input() {
+            // From here on only memory use is simulated.
+            return self.become_memory_hog(BUFFERED_MAX);
         }
         for open in &stream.tee {
             let _unwritten = kernel.write(*open, bytes);
         }
-        if stream.is_copying {
-            stream.filter.bytes(bytes, &mut self.unwritten[0]);
-            return if stream.filter.has_enough() { self.had_enough(host, kernel) } else { None };
+        if stream.is_bytewise {
+            stream.filter.feed_bytes(bytes, &mut self.unwritten[0]);
+            return if stream.filter.is_done() { self.stop_reading(host, kernel) } else { None };
         }
-        self.moved += bytes.len() as u64 * (LINE_EFFORT - 1);
-        stream.rest.extend_from_slice(bytes);
-        if stream.rest.len() > LINE_MAX { self.hog(LINE_MAX as u64) } else { None }
+        self.uncharged_bytes += bytes.len() as u64 * (LINE_COST_FACTOR - 1);
+        stream.line_buffer.extend_from_slice(bytes);
+        if stream.line_buffer.len() > LINE_MAX { self.become_memory_hog(LINE_MAX as u64) } else { None }
     }
 
-    /// `/dev/zero`: a line without end.
-    fn take_zeros(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
+    /// `/dev/zero`: an endless line.
+    fn on_zeros(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let State::Filter(stream) = &mut self.state else { return None };
         match stream.filter {
             Filter::HeadBytes(left) => {
-                // As many as are wanted, in pieces.
-                let count = left.min(ZEROS_PIECE);
-                self.moved += count as u64;
-                stream.filter.bytes(&vec![0; count], &mut self.unwritten[0]);
-                if stream.filter.has_enough() { self.had_enough(host, kernel) } else { None }
+                let count = left.min(ZEROS_READ_SIZE);
+                self.uncharged_bytes += count as u64;
+                stream.filter.feed_bytes(&vec![0; count], &mut self.unwritten[0]);
+                if stream.filter.is_done() { self.stop_reading(host, kernel) } else { None }
             }
-            Filter::Cat | Filter::Head(_) => self.done(1, "podlab does not model endless zeros here"),
+            Filter::Cat | Filter::Head(_) => self.finish(1, "podlab does not model endless zeros here"),
             // The others keep the whole line in memory.
-            _ => self.hog(0),
+            _ => self.become_memory_hog(0),
         }
     }
 
-    /// `tail -f` at the end of its file: what it has so far, and from then on whatever comes.
+    /// `tail -f` at EOF: prints the last lines, then copies whatever is appended.
     fn follow(&mut self, now: SimTime) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
+        let State::Filter(stream) = &mut self.state else { return None };
         if let Filter::Tail(..) = stream.filter {
             stream.filter.finish(&mut self.unwritten[0]);
             stream.filter = Filter::Cat;
-            stream.is_copying = true;
+            stream.is_bytewise = true;
             return None;
         }
-        Some(Step::Wait(Waiting::Time, Some(now + FOLLOW_PERIOD)))
+        Some(Step::Wait(WaitReason::Time, Some(now + FOLLOW_PERIOD)))
     }
 
-    /// It keeps so much already, and nothing that it reads will ever leave it.
-    fn hog(&mut self, bytes: u64) -> Option<Step> {
-        self.work = Work::Hog(bytes);
+    /// Simulates unbounded buffering: memory use grows from `bytes`, and no output follows.
+    fn become_memory_hog(&mut self, bytes: u64) -> Option<Step> {
+        self.state = State::Hog(bytes);
         None
     }
 
-    /// The filter wants no more of this file, or of anything.
-    fn had_enough(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
-        let Work::Filter(stream) = &mut self.work else { return None };
-        (stream.rest, stream.searched) = (Vec::new(), 0);
-        if stream.fresh.is_some() {
+    /// The filter needs no more input: moves on to the next file, or exits.
+    fn stop_reading(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let State::Filter(stream) = &mut self.state else { return None };
+        (stream.line_buffer, stream.searched) = (Vec::new(), 0);
+        if stream.initial_filter.is_some() {
             return self.next_input(host, kernel);
         }
         let code = stream.filter.finish(&mut self.unwritten[0]);
-        self.done(code, "")
+        self.finish(code, "")
     }
 }

@@ -1,100 +1,92 @@
-//! What the server holds: databases with their tables and sequences, and the roles that all of them share.
+//! The catalog: databases with their tables and sequences, and the cluster-wide roles.
 //!
-//! Everything large is shared between clones, so a transaction that may have to be undone costs next to nothing.
+//! Clones share their large parts, so the snapshot for a rollback is nearly free.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::kind::Kind;
+use super::types::SqlType;
 use super::value::Value;
 
-/// A row of a table.
 pub(crate) type Row = Arc<[Value]>;
 
 /// All databases and roles.
 #[derive(Clone, Debug)]
 pub(crate) struct Cluster {
     pub(crate) databases: BTreeMap<String, Arc<Database>>,
-    /// Names, each with its password and whether it may do everything.
     pub(crate) roles: BTreeMap<String, Role>,
-    /// How many changes there were.
-    pub(crate) changes: u64,
+    pub(crate) change_count: u64,
 }
 
-/// Somebody who can connect.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Role {
     pub(crate) password: String,
     pub(crate) is_superuser: bool,
 }
 
-/// One database.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Database {
     pub(crate) owner: String,
     pub(crate) tables: BTreeMap<String, Arc<Table>>,
-    /// The last number that each sequence has given out.
+    /// The last value of each sequence.
     pub(crate) sequences: BTreeMap<String, i64>,
 }
 
-/// A table.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Table {
     pub(crate) owner: String,
     pub(crate) columns: Vec<Column>,
     pub(crate) keys: Vec<Key>,
-    pub(crate) checks: Vec<Check>,
-    pub(crate) references: Vec<Reference>,
+    pub(crate) checks: Vec<CheckConstraint>,
+    pub(crate) references: Vec<ForeignKey>,
     pub(crate) rows: Vec<Row>,
 }
 
-/// A column of a table.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Column {
     pub(crate) name: String,
-    pub(crate) kind: Kind,
+    pub(crate) kind: SqlType,
     pub(crate) is_required: bool,
-    /// An expression.
+    /// SQL text of the default expression.
     pub(crate) default: Option<String>,
 }
 
-/// An index, which may also see to it that values come only once.
+/// An index, possibly unique.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Key {
     pub(crate) name: String,
     pub(crate) columns: Vec<usize>,
-    pub(crate) sort: KeySort,
+    pub(crate) sort: KeyKind,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum KeySort {
+pub(crate) enum KeyKind {
     Primary,
-    /// A `UNIQUE` of the table.
+    /// A `UNIQUE` constraint.
     Unique,
     /// `CREATE UNIQUE INDEX`
     UniqueIndex,
     Index,
 }
 
-impl KeySort {
-    /// Whether it was asked for as a rule, not as an index.
+impl KeyKind {
+    /// Whether the key was declared as a constraint rather than with `CREATE INDEX`.
     pub(crate) fn is_constraint(self) -> bool {
         matches!(self, Self::Primary | Self::Unique)
     }
 }
 
-/// A condition that all rows meet.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Check {
+pub(crate) struct CheckConstraint {
     pub(crate) name: String,
     pub(crate) condition: String,
 }
 
-/// Columns whose values are there in another table.
+/// `columns` reference the columns `others` of `table`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Reference {
+pub(crate) struct ForeignKey {
     pub(crate) name: String,
     pub(crate) columns: Vec<usize>,
     pub(crate) table: String,
@@ -102,20 +94,20 @@ pub(crate) struct Reference {
 }
 
 impl Table {
-    pub(crate) fn column(&self, name: &str) -> Option<usize> {
+    pub(crate) fn column_index(&self, name: &str) -> Option<usize> {
         self.columns.iter().position(|column| column.name == name)
     }
 }
 
 impl Database {
-    /// Bytes that its rows take. Source: the headers of a heap page: 24 bytes for a row and 4 that point at it.
+    /// Size of all rows in bytes. Source: the heap page layout: a 24-byte header and a 4-byte line pointer per row.
     pub(crate) fn size(&self) -> u64 {
         self.tables.values().map(|table| table.size()).sum()
     }
 }
 
 impl Table {
-    /// Bytes that its rows take, in pages of 8 KiB.
+    /// Size in bytes, rounded up to 8 KiB pages.
     pub(crate) fn size(&self) -> u64 {
         let value = |value: &Value| if let Value::Text(text) = value { text.len() as u64 + 1 } else { 8 };
         let bytes: u64 = self.rows.iter().map(|row| 28 + row.iter().map(value).sum::<u64>()).sum();
@@ -124,7 +116,7 @@ impl Table {
 }
 
 impl Cluster {
-    /// What `initdb` leaves behind, for this user.
+    /// The state after `initdb` with this superuser.
     pub(crate) fn new(user: &str, password: &str) -> Self {
         let owned = || Arc::new(Database { owner: user.to_owned(), ..Database::default() });
         let names = ["postgres", "template0", "template1"];
@@ -132,14 +124,14 @@ impl Cluster {
         Self {
             databases: names.into_iter().map(|name| (name.to_owned(), owned())).collect(),
             roles: [(user.to_owned(), role)].into(),
-            changes: 0,
+            change_count: 0,
         }
     }
 }
 
-/// The same as it is kept in a file: values as texts, as `COPY` writes them.
+/// The on-disk form of a [`Cluster`]. Values are stored as text, as `COPY` writes them.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Saved {
+pub(crate) struct SavedCluster {
     roles: BTreeMap<String, Role>,
     databases: BTreeMap<String, SavedDatabase>,
 }
@@ -156,15 +148,15 @@ struct SavedTable {
     owner: String,
     columns: Vec<Column>,
     keys: Vec<Key>,
-    checks: Vec<Check>,
-    references: Vec<Reference>,
+    checks: Vec<CheckConstraint>,
+    references: Vec<ForeignKey>,
     rows: Vec<Vec<Option<String>>>,
 }
 
-impl Saved {
-    pub(crate) fn of(cluster: &Cluster) -> Self {
+impl SavedCluster {
+    pub(crate) fn from_cluster(cluster: &Cluster) -> Self {
         let row = |table: &Table, row: &Row| {
-            row.iter().zip(&table.columns).map(|(value, column)| value.shown(column.kind)).collect()
+            row.iter().zip(&table.columns).map(|(value, column)| value.format(column.kind)).collect()
         };
         let table = |table: &Arc<Table>| SavedTable {
             owner: table.owner.clone(),
@@ -183,12 +175,12 @@ impl Saved {
         Self { roles: cluster.roles.clone(), databases }
     }
 
-    pub(crate) fn restored(self) -> Cluster {
+    pub(crate) fn into_cluster(self) -> Cluster {
         let table = |saved: SavedTable| {
-            let kinds: Vec<Kind> = saved.columns.iter().map(|column| column.kind).collect();
-            // What was written from a value reads as that value.
-            let value = |(text, kind): (Option<String>, &Kind)| {
-                text.map_or(Value::Null, |text| kind.read(&text).unwrap_or(Value::Null))
+            let kinds: Vec<SqlType> = saved.columns.iter().map(|column| column.kind).collect();
+            // Formatted values always parse back.
+            let value = |(text, kind): (Option<String>, &SqlType)| {
+                text.map_or(Value::Null, |text| kind.parse_value(&text).unwrap_or(Value::Null))
             };
             let rows = saved.rows.into_iter().map(|row| row.into_iter().zip(&kinds).map(value).collect());
             Arc::new(Table {
@@ -205,6 +197,6 @@ impl Saved {
             Arc::new(Database { owner: saved.owner, sequences: saved.sequences, tables })
         };
         let databases = self.databases.into_iter().map(|(name, own)| (name, database(own))).collect();
-        Cluster { roles: self.roles, databases, changes: 0 }
+        Cluster { roles: self.roles, databases, change_count: 0 }
     }
 }

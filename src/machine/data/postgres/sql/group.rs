@@ -1,4 +1,4 @@
-//! `GROUP BY`: which queries make groups, and the one row of each.
+//! `GROUP BY`: detecting aggregate queries and reducing each group to one row.
 
 use sqlparser::ast::{Expr, SelectItem, Value as Literal};
 use sqlparser::dialect::PostgreSqlDialect;
@@ -7,39 +7,40 @@ use sqlparser::tokenizer::{Token, Tokenizer};
 
 use super::aggregate;
 use super::catalog::Row;
+use super::error::SqlError;
 use super::plan::Grouping;
-use super::relation::folded;
-use super::select::{compared, expression_of};
+use super::relation::fold_case;
+use super::select::{compare_rows, expression_of};
 use super::session::Session;
-use super::trouble::Trouble;
 use super::value::Value;
 
-/// Whether an expression counts over rows: a call of such a function, but for those of queries inside it.
-pub(super) fn aggregates(expression: &Expr) -> bool {
+/// Aggregates inside subqueries do not count.
+pub(super) fn contains_aggregate(expression: &Expr) -> bool {
     let Ok(mut tokens) = Tokenizer::new(&PostgreSqlDialect {}, &expression.to_string()).tokenize() else {
         return false;
     };
     tokens.retain(|token| !matches!(token, Token::Whitespace(_)));
-    // How many brackets are open, and how many were when a query began.
-    let (mut open, mut query) = (0, None);
+    let (mut depth, mut subquery_depth) = (0, None);
     for (at, token) in tokens.iter().enumerate() {
         let next = tokens.get(at + 1);
         match token {
             Token::LParen => {
-                open += 1;
-                if query.is_none() && matches!(next, Some(Token::Word(word)) if word.keyword == Keyword::SELECT) {
-                    query = Some(open);
+                depth += 1;
+                if subquery_depth.is_none()
+                    && matches!(next, Some(Token::Word(word)) if word.keyword == Keyword::SELECT)
+                {
+                    subquery_depth = Some(depth);
                 }
             }
             Token::RParen => {
-                query = query.filter(|began| *began != open);
-                open -= 1;
+                subquery_depth = subquery_depth.filter(|start_depth| *start_depth != depth);
+                depth -= 1;
             }
             Token::Word(word)
-                if query.is_none()
+                if subquery_depth.is_none()
                     && word.quote_style.is_none()
                     && next == Some(&Token::LParen)
-                    && aggregate::named(&word.value.to_lowercase()).is_some() =>
+                    && aggregate::lookup(&word.value.to_lowercase()).is_some() =>
             {
                 return true;
             }
@@ -49,11 +50,11 @@ pub(super) fn aggregates(expression: &Expr) -> bool {
     false
 }
 
-/// What `GROUP BY 1` or `GROUP BY name` means: a column of the result.
-pub(super) fn meant<'e>(key: &'e Expr, items: &'e [SelectItem]) -> &'e Expr {
+/// Resolves a position or alias (`GROUP BY 1`, `GROUP BY name`) to its select-list expression.
+pub(super) fn resolve_output_reference<'e>(key: &'e Expr, items: &'e [SelectItem]) -> &'e Expr {
     let by_name = |name: &str| {
         items.iter().find_map(|item| match item {
-            SelectItem::ExprWithAlias { expr, alias } if folded(alias) == name => Some(expr),
+            SelectItem::ExprWithAlias { expr, alias } if fold_case(alias) == name => Some(expr),
             _ => None,
         })
     };
@@ -64,23 +65,23 @@ pub(super) fn meant<'e>(key: &'e Expr, items: &'e [SelectItem]) -> &'e Expr {
             }
             _ => None,
         },
-        Expr::Identifier(ident) => by_name(&folded(ident)),
+        Expr::Identifier(ident) => by_name(&fold_case(ident)),
         _ => None,
     };
     found.unwrap_or(key)
 }
 
-/// One row for each group: its keys, then what was counted.
-pub(super) fn grouped(grouping: &Grouping, rows: Vec<Row>, session: &mut Session<'_>) -> Result<Vec<Row>, Trouble> {
+/// Returns one row per group: its keys, followed by its aggregates.
+pub(super) fn group_rows(grouping: &Grouping, rows: Vec<Row>, session: &mut Session<'_>) -> Result<Vec<Row>, SqlError> {
     let mut keyed = Vec::new();
     for row in rows {
-        let key = grouping.keys.iter().map(|key| key.node.of(&row, session)).collect::<Result<Vec<_>, _>>()?;
+        let key = grouping.keys.iter().map(|key| key.node.eval(&row, session)).collect::<Result<Vec<_>, _>>()?;
         keyed.push((key, row));
     }
-    keyed.sort_by(|(one, _), (other, _)| compared(one, other));
+    keyed.sort_by(|(one, _), (other, _)| compare_rows(one, other));
     let mut groups: Vec<(Vec<Value>, Vec<Row>)> = Vec::new();
     for (key, row) in keyed {
-        match groups.last_mut().filter(|(own, _)| compared(own, &key).is_eq()) {
+        match groups.last_mut().filter(|(own, _)| compare_rows(own, &key).is_eq()) {
             Some((_, rows)) => rows.push(row),
             None => groups.push((key, vec![row])),
         }
@@ -88,12 +89,12 @@ pub(super) fn grouped(grouping: &Grouping, rows: Vec<Row>, session: &mut Session
     if groups.is_empty() && grouping.keys.is_empty() {
         groups.push((Vec::new(), Vec::new()));
     }
-    let mut made = Vec::new();
+    let mut result = Vec::new();
     for (mut key, rows) in groups {
         for aggregate in &grouping.aggregates {
-            key.push(aggregate.of(&rows, session)?);
+            key.push(aggregate.eval(&rows, session)?);
         }
-        made.push(key.into());
+        result.push(key.into());
     }
-    Ok(made)
+    Ok(result)
 }

@@ -1,4 +1,4 @@
-//! Rows that are found by what stands in some of their columns.
+//! A temporary index for looking up rows by column values.
 
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
@@ -7,15 +7,15 @@ use std::sync::Arc;
 use super::catalog::Row;
 use super::value::Value;
 
-/// From so many searches on it is worth while to put all rows in order first.
-const OFTEN: usize = 16;
+/// With more searches than this, sorting the rows pays off.
+const LINEAR_SEARCHES_MAX: usize = 16;
 
-/// A row as its columns order it.
+/// A row, ordered by its indexed columns.
 #[derive(Clone, Debug)]
 struct Entry {
     row: Row,
     columns: Arc<[usize]>,
-    /// Where it stands among the rows.
+    /// The row's position in the table.
     at: usize,
 }
 
@@ -24,15 +24,15 @@ impl Entry {
         self.columns.iter().map(|at| self.row.get(*at).unwrap_or(&Value::Null))
     }
 
-    fn by_key(&self, other: &Self) -> Ordering {
-        let orders = self.key().zip(other.key()).map(|(one, two)| one.order(two));
+    fn cmp_key(&self, other: &Self) -> Ordering {
+        let orders = self.key().zip(other.key()).map(|(one, two)| one.sql_cmp(two));
         orders.into_iter().find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
     }
 }
 
 impl Ord for Entry {
     fn cmp(&self, other: &Self) -> Ordering {
-        self.by_key(other).then(self.at.cmp(&other.at))
+        self.cmp_key(other).then(self.at.cmp(&other.at))
     }
 }
 
@@ -50,7 +50,7 @@ impl PartialEq for Entry {
 
 impl Eq for Entry {}
 
-/// Finds rows: by looking at all of them, or in an order that was made for many searches.
+/// Uses a linear scan for few searches and a B-tree for many.
 #[derive(Clone, Debug)]
 pub(super) struct Index {
     columns: Arc<[usize]>,
@@ -58,15 +58,15 @@ pub(super) struct Index {
 }
 
 impl Index {
-    /// Over these rows, to be searched so many times.
+    /// `searches` is the expected number of lookups.
     pub(super) fn new(rows: &[Row], columns: &[usize], searches: usize) -> Self {
         let columns: Arc<[usize]> = columns.into();
         let entry = |(at, row): (usize, &Row)| Entry { row: Arc::clone(row), columns: Arc::clone(&columns), at };
-        let entries = (searches > OFTEN).then(|| rows.iter().enumerate().map(entry).collect());
+        let entries = (searches > LINEAR_SEARCHES_MAX).then(|| rows.iter().enumerate().map(entry).collect());
         Self { columns, entries }
     }
 
-    /// Where the rows stand that hold what `row` holds in `columns`. NULL is like nothing, not even like itself.
+    /// Positions of the rows that match `row`'s values in `columns`. NULL matches nothing, not even NULL.
     pub(super) fn find(&self, rows: &[Row], row: &Row, columns: &[usize]) -> Vec<usize> {
         let wanted = Entry { row: Arc::clone(row), columns: columns.into(), at: 0 };
         if wanted.key().any(Value::is_null) {
@@ -78,20 +78,18 @@ impl Index {
         }
         let is_same = |own: &Row| {
             let own = self.columns.iter().map(|at| own.get(*at).unwrap_or(&Value::Null));
-            wanted.key().zip(own).all(|(one, two)| one.order(two).is_eq())
+            wanted.key().zip(own).all(|(one, two)| one.sql_cmp(two).is_eq())
         };
         rows.iter().enumerate().filter(|(_, own)| is_same(own)).map(|(at, _)| at).collect()
     }
 
-    /// A row has come to stand there.
-    pub(super) fn came(&mut self, row: &Row, at: usize) {
+    pub(super) fn insert(&mut self, row: &Row, at: usize) {
         if let Some(entries) = &mut self.entries {
             entries.insert(Entry { row: Arc::clone(row), columns: Arc::clone(&self.columns), at });
         }
     }
 
-    /// A row stands there no longer.
-    pub(super) fn went(&mut self, row: &Row, at: usize) {
+    pub(super) fn remove(&mut self, row: &Row, at: usize) {
         if let Some(entries) = &mut self.entries {
             entries.remove(&Entry { row: Arc::clone(row), columns: Arc::clone(&self.columns), at });
         }

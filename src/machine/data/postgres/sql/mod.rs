@@ -1,30 +1,32 @@
-//! SQL of learners' size over tables in memory: a pure function of the tables, the time and the text.
+//! A small in-memory SQL engine. Results are a pure function of the tables, the time and the statement.
 //!
-//! Statements are read by `sqlparser`; names, types and errors are PostgreSQL's. **Not modelled.** Views, triggers, functions of one's
-//! own, windows, recursion; what is missing says so.
+//! `sqlparser` parses the statements; names, types and errors follow PostgreSQL. **Not modelled.** Views, triggers,
+//! user-defined functions, window functions, recursion; using one reports an error that says so.
 //!
-//! Reading order: [`kind`], [`value`], [`catalog`], [`relation`], [`node`], [`plan`], [`operator`], [`invocation`], [`inner`], [`source`],
-//! [`select`], [`group`], [`order`], [`index`], [`keep`], [`insert`], [`change`], [`define`], [`alter`], [`mod@drop`], [`run`].
+//! Reading order: [`types`], [`value`], [`catalog`], [`relation`], [`expr`], [`plan`], [`operator`], [`function_call`],
+//! [`subquery`], [`from_clause`], [`select`], [`group`], [`order`], [`index`], [`constraints`], [`insert`], [`modify`],
+//! [`create`], [`alter`], [`mod@drop`], [`run`].
 //!
-//! **Invariants.** Whatever is asked, an exchange takes no more steps than [`session`] counts, and no more memory than they need.
+//! **Invariants.** The step budget in [`session`] bounds the time and memory of every request.
 
 mod aggregate;
 mod alter;
-mod call;
 pub(crate) mod catalog;
-mod change;
+mod constraints;
+mod create;
 mod decimal;
-mod define;
 pub(crate) mod describe;
 mod drop;
+pub(crate) mod error;
+mod expr;
+mod from_clause;
+mod function_call;
+mod functions;
 mod group;
 mod index;
-mod inner;
 mod insert;
-mod invocation;
-mod keep;
-mod kind;
-mod node;
+mod interval;
+mod modify;
 mod operator;
 mod order;
 mod parse;
@@ -33,9 +35,8 @@ pub(crate) mod relation;
 pub(crate) mod run;
 mod select;
 pub(crate) mod session;
-mod source;
-mod span;
+mod subquery;
 mod system;
 mod time;
-pub(crate) mod trouble;
+mod types;
 pub(crate) mod value;

@@ -1,69 +1,78 @@
-//! Operators between two expressions: which types go together, and what comes of them.
+//! Plans binary operators: operand and result types.
 
 use sqlparser::ast::{BinaryOperator, Expr, Spanned};
 use sqlparser::tokenizer::Location;
 
-use super::kind::Kind;
-use super::node::{Node, Operator, Typed};
+use super::error::SqlError;
+use super::expr::{ExprNode, Operator, TypedExpr};
 use super::plan::{Planner, boolean, pair};
-use super::trouble::Trouble;
+use super::types::SqlType;
 
 impl Planner<'_, '_> {
-    /// Two expressions as values of the same type.
-    pub(super) fn matched(&mut self, left: &Expr, right: &Expr, operator: &str) -> Result<(Node, Node, Kind), Trouble> {
+    /// Plans both operands and coerces them to their common type.
+    pub(super) fn plan_operands(
+        &mut self,
+        left: &Expr,
+        right: &Expr,
+        operator: &str,
+    ) -> Result<(ExprNode, ExprNode, SqlType), SqlError> {
         let (one, other) = (self.plan(left)?, self.plan(right)?);
-        let kind = match one.kind.met(other.kind) {
-            Some(Kind::Unknown) => Kind::Text,
+        let kind = match one.kind.common_type(other.kind) {
+            Some(SqlType::Unknown) => SqlType::Text,
             Some(kind) => kind,
-            None => return Err(no_operator(one.kind, operator, other.kind).at(after(left))),
+            None => return Err(no_operator(one.kind, operator, other.kind).at(operator_location(left))),
         };
-        let one = self.coerced(one, kind, left.span().start)?;
-        let other = self.coerced(other, kind, right.span().start)?;
+        let one = self.coerce(one, kind, left.span().start)?;
+        let other = self.coerce(other, kind, right.span().start)?;
         Ok((one.node, other.node, kind))
     }
 
-    /// Several expressions as values of one type; `what` they stand in is named if there is none.
-    pub(super) fn alike(
+    /// Coerces expressions to their common type. The error names `construct`, such as `CASE`.
+    pub(super) fn unify_types(
         &mut self,
-        what: &str,
-        planned: Vec<Typed>,
-        places: &[Location],
-    ) -> Result<(Vec<Node>, Kind), Trouble> {
-        let mut kind = Kind::Unknown;
-        for (own, place) in planned.iter().zip(places) {
-            kind = kind.met(own.kind).ok_or_else(|| {
+        construct: &str,
+        planned: Vec<TypedExpr>,
+        locations: &[Location],
+    ) -> Result<(Vec<ExprNode>, SqlType), SqlError> {
+        let mut kind = SqlType::Unknown;
+        for (own, location) in planned.iter().zip(locations) {
+            kind = kind.common_type(own.kind).ok_or_else(|| {
                 let (one, other) = (kind.name(), own.kind.name());
-                Trouble::new(format!("{what} types {one} and {other} cannot be matched")).at(*place)
+                SqlError::new(format!("{construct} types {one} and {other} cannot be matched")).at(*location)
             })?;
         }
-        let kind = if kind == Kind::Unknown { Kind::Text } else { kind };
+        let kind = if kind == SqlType::Unknown { SqlType::Text } else { kind };
         let mut nodes = Vec::new();
-        for (own, place) in planned.into_iter().zip(places) {
-            nodes.push(self.coerced(own, kind, *place)?.node);
+        for (own, location) in planned.into_iter().zip(locations) {
+            nodes.push(self.coerce(own, kind, *location)?.node);
         }
         Ok((nodes, kind))
     }
 
-    /// A plan for two expressions with an operator between them.
-    pub(super) fn binary(&mut self, left: &Expr, operator: &BinaryOperator, right: &Expr) -> Result<Typed, Trouble> {
+    pub(super) fn plan_binary(
+        &mut self,
+        left: &Expr,
+        operator: &BinaryOperator,
+        right: &Expr,
+    ) -> Result<TypedExpr, SqlError> {
         let compare = match operator {
             BinaryOperator::And | BinaryOperator::Or => {
                 let name = if *operator == BinaryOperator::And { "AND" } else { "OR" };
-                let sides = pair(self.clause(name, left)?, self.clause(name, right)?);
-                return Ok(boolean(if name == "AND" { Node::And(sides) } else { Node::Or(sides) }));
+                let sides = pair(self.plan_condition(name, left)?, self.plan_condition(name, right)?);
+                return Ok(boolean(if name == "AND" { ExprNode::And(sides) } else { ExprNode::Or(sides) }));
             }
             BinaryOperator::StringConcat => {
                 let (one, other) = (self.plan(left)?, self.plan(right)?);
                 if !one.kind.is_text() && !other.kind.is_text() {
-                    return Err(no_operator(one.kind, "||", other.kind).at(after(left)));
+                    return Err(no_operator(one.kind, "||", other.kind).at(operator_location(left)));
                 }
-                let one = self.coerced(one, Kind::Text, left.span().start)?;
-                let other = self.coerced(other, Kind::Text, right.span().start)?;
-                let node = Node::Binary(Operator::Concat, Kind::Text, pair(one.node, other.node));
-                return Ok(Typed { node, kind: Kind::Text });
+                let one = self.coerce(one, SqlType::Text, left.span().start)?;
+                let other = self.coerce(other, SqlType::Text, right.span().start)?;
+                let node = ExprNode::Binary(Operator::Concat, SqlType::Text, pair(one.node, other.node));
+                return Ok(TypedExpr { node, kind: SqlType::Text });
             }
             BinaryOperator::Eq => Some(Operator::Equal),
-            BinaryOperator::NotEq => Some(Operator::Different),
+            BinaryOperator::NotEq => Some(Operator::NotEqual),
             BinaryOperator::Lt => Some(Operator::Less),
             BinaryOperator::LtEq => Some(Operator::LessOrEqual),
             BinaryOperator::Gt => Some(Operator::Greater),
@@ -71,8 +80,8 @@ impl Planner<'_, '_> {
             _ => None,
         };
         if let Some(compare) = compare {
-            let (one, other, kind) = self.matched(left, right, &operator.to_string())?;
-            return Ok(boolean(Node::Binary(compare, kind, pair(one, other))));
+            let (one, other, kind) = self.plan_operands(left, right, &operator.to_string())?;
+            return Ok(boolean(ExprNode::Binary(compare, kind, pair(one, other))));
         }
         let arithmetic = match operator {
             BinaryOperator::Plus => Operator::Add,
@@ -81,74 +90,74 @@ impl Planner<'_, '_> {
             BinaryOperator::Divide => Operator::Divide,
             BinaryOperator::Modulo => Operator::Remainder,
             BinaryOperator::PGExp => Operator::Power,
-            other => return Err(Trouble::not_modelled(&format!("the operator {other}")).at(after(left))),
+            other => return Err(SqlError::not_modelled(&format!("the operator {other}")).at(operator_location(left))),
         };
-        self.arithmetic(arithmetic, left, operator, right)
+        self.plan_arithmetic(arithmetic, left, operator, right)
     }
 
-    fn arithmetic(
+    fn plan_arithmetic(
         &mut self,
         operator: Operator,
         left: &Expr,
         name: &BinaryOperator,
         right: &Expr,
-    ) -> Result<Typed, Trouble> {
+    ) -> Result<TypedExpr, SqlError> {
         let (one, other) = (self.plan(left)?, self.plan(right)?);
         if is_time(one.kind) || is_time(other.kind) {
-            let known = of_time(operator, one.kind, other.kind);
-            let Some((own, their, kind)) = known else {
-                let is_open = one.kind == Kind::Unknown || other.kind == Kind::Unknown;
-                let trouble = if is_open { not_unique } else { no_operator };
-                return Err(trouble(one.kind, &name.to_string(), other.kind).at(after(left)));
+            let known = time_operator_types(operator, one.kind, other.kind);
+            let Some((left_type, right_type, kind)) = known else {
+                let has_unknown = one.kind == SqlType::Unknown || other.kind == SqlType::Unknown;
+                let error = if has_unknown { not_unique } else { no_operator };
+                return Err(error(one.kind, &name.to_string(), other.kind).at(operator_location(left)));
             };
-            let one = self.coerced(one, own, left.span().start)?;
-            let other = self.coerced(other, their, right.span().start)?;
-            return Ok(Typed { node: Node::Binary(operator, kind, pair(one.node, other.node)), kind });
+            let one = self.coerce(one, left_type, left.span().start)?;
+            let other = self.coerce(other, right_type, right.span().start)?;
+            return Ok(TypedExpr { node: ExprNode::Binary(operator, kind, pair(one.node, other.node)), kind });
         }
-        let (mut one, mut other, mut kind) = self.matched(left, right, &name.to_string())?;
+        let (mut one, mut other, mut kind) = self.plan_operands(left, right, &name.to_string())?;
         if operator == Operator::Power {
-            let cast = |node| Node::Cast(Box::new(node), kind, Kind::Double);
-            (one, other, kind) = (cast(one), cast(other), Kind::Double);
+            let cast = |node| ExprNode::Cast(Box::new(node), kind, SqlType::Double);
+            (one, other, kind) = (cast(one), cast(other), SqlType::Double);
         }
         if !kind.is_number() {
-            return Err(no_operator(kind, &name.to_string(), kind).at(after(left)));
+            return Err(no_operator(kind, &name.to_string(), kind).at(operator_location(left)));
         }
-        let kind = if let Kind::Numeric(_) = kind { Kind::Numeric(None) } else { kind };
-        Ok(Typed { node: Node::Binary(operator, kind, pair(one, other)), kind })
+        let kind = if let SqlType::Numeric(_) = kind { SqlType::Numeric(None) } else { kind };
+        Ok(TypedExpr { node: ExprNode::Binary(operator, kind, pair(one, other)), kind })
     }
 }
 
-fn is_time(kind: Kind) -> bool {
-    matches!(kind, Kind::Date | Kind::Timestamp | Kind::Timestamptz | Kind::Interval)
+fn is_time(kind: SqlType) -> bool {
+    matches!(kind, SqlType::Date | SqlType::Timestamp | SqlType::Timestamptz | SqlType::Interval)
 }
 
 const TYPES_HINT: &str =
     "No operator matches the given name and argument types. You might need to add explicit type casts.";
 
-fn no_operator(one: Kind, operator: &str, other: Kind) -> Trouble {
+fn no_operator(one: SqlType, operator: &str, other: SqlType) -> SqlError {
     let text = format!("operator does not exist: {} {operator} {}", one.name(), other.name());
-    Trouble::new(text).with_hint(TYPES_HINT)
+    SqlError::new(text).with_hint(TYPES_HINT)
 }
 
-fn not_unique(one: Kind, operator: &str, other: Kind) -> Trouble {
-    Trouble::new(format!("operator is not unique: {} {operator} {}", one.name(), other.name()))
+fn not_unique(one: SqlType, operator: &str, other: SqlType) -> SqlError {
+    SqlError::new(format!("operator is not unique: {} {operator} {}", one.name(), other.name()))
         .with_hint("Could not choose a best candidate operator. You might need to add explicit type casts.")
 }
 
-/// What the two sides of an operator between times have to be, and what comes of them. Source: `\do` of 18.
-fn of_time(operator: Operator, one: Kind, other: Kind) -> Option<(Kind, Kind, Kind)> {
-    use Kind::{Date, Double, Integer, Interval, Timestamp, Timestamptz, Unknown};
+/// The (left, right, result) types of a date/time operator. Source: `\do` on version 18.
+fn time_operator_types(operator: Operator, one: SqlType, other: SqlType) -> Option<(SqlType, SqlType, SqlType)> {
+    use SqlType::{Date, Double, Integer, Interval, Timestamp, Timestamptz, Unknown};
     Some(match (operator, one, other) {
-        // A text takes the type of the other side where there is such an operator.
+        // An untyped literal takes the other operand's type if such an operator exists.
         (Operator::Subtract, Unknown, kind) | (Operator::Subtract, kind, Unknown) => {
-            return of_time(operator, kind, kind);
+            return time_operator_types(operator, kind, kind);
         }
         (Operator::Add, Unknown, Date) | (Operator::Add, Date, Unknown) => return None,
         (Operator::Add, Unknown, kind) => (Interval, kind, kind),
         (Operator::Add, kind, Unknown) => (kind, Interval, kind),
         (Operator::Subtract, Date, Date) => (Date, Date, Integer),
-        (Operator::Add | Operator::Subtract, Date, kind) if kind.is_whole() => (Date, kind, Date),
-        (Operator::Add, kind, Date) if kind.is_whole() => (kind, Date, Date),
+        (Operator::Add | Operator::Subtract, Date, kind) if kind.is_integer() => (Date, kind, Date),
+        (Operator::Add, kind, Date) if kind.is_integer() => (kind, Date, Date),
         (Operator::Add | Operator::Subtract, Date, Interval) => (Timestamp, Interval, Timestamp),
         (Operator::Add, Interval, Date) => (Interval, Timestamp, Timestamp),
         (Operator::Add | Operator::Subtract, kind, Interval) if is_time(kind) => (kind, Interval, kind),
@@ -163,8 +172,8 @@ fn of_time(operator: Operator, one: Kind, other: Kind) -> Option<(Kind, Kind, Ki
     })
 }
 
-/// Where the operator stands behind an expression, if there is a space between them.
-fn after(expression: &Expr) -> Location {
+/// Assumes one space between the left operand and the operator.
+fn operator_location(expression: &Expr) -> Location {
     let end = expression.span().end;
     Location { line: end.line, column: end.column + 1 }
 }

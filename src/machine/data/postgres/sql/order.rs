@@ -9,117 +9,115 @@ use sqlparser::ast::{
 use sqlparser::tokenizer::Location;
 
 use super::catalog::Row;
-use super::group::meant;
-use super::kind::Kind;
-use super::node::Node;
+use super::error::SqlError;
+use super::expr::ExprNode;
+use super::group::resolve_output_reference;
 use super::plan::Planner;
-use super::relation::{Relation, folded};
-use super::select::{Output, Views};
+use super::relation::{Relation, fold_case};
+use super::select::{Ctes, Output};
 use super::session::Session;
-use super::trouble::Trouble;
+use super::types::SqlType;
 use super::value::Value;
 
-/// What rows are put in order by.
-pub(super) enum By {
+/// An output column, or an expression over the input row.
+pub(super) enum SortSource {
     Output(usize),
-    Node(Node),
+    Expr(ExprNode),
 }
 
-/// One of the things that rows are put in order by.
-pub(super) struct Order {
-    pub(super) by: By,
-    is_down: bool,
+/// One item of `ORDER BY`.
+pub(super) struct SortKey {
+    pub(super) by: SortSource,
+    is_descending: bool,
     nulls_first: bool,
-    /// Where it stands in the text.
-    pub(super) place: Location,
+    pub(super) location: Location,
 }
 
-/// What `ORDER BY` names: columns of the result, or expressions.
-pub(super) fn sorting(
+pub(super) fn plan_order_by(
     order: Option<&OrderBy>,
     items: &[SelectItem],
     outputs: &[Output],
     planner: &mut Planner<'_, '_>,
-) -> Result<Vec<Order>, Trouble> {
+) -> Result<Vec<SortKey>, SqlError> {
     let Some(order) = order else { return Ok(Vec::new()) };
-    let OrderByKind::Expressions(list) = &order.kind else { return Err(Trouble::not_modelled("ORDER BY ALL")) };
+    let OrderByKind::Expressions(list) = &order.kind else { return Err(SqlError::not_modelled("ORDER BY ALL")) };
     let mut orders = Vec::new();
-    for own in list {
-        let is_down = own.options.sort == Some(OrderBySort::Desc);
+    for item in list {
+        let is_descending = item.options.sort == Some(OrderBySort::Desc);
         let by_name = |name: &str| outputs.iter().position(|(field, _)| field.name == name);
-        let output = match &own.expr {
-            Expr::Identifier(ident) => by_name(&folded(ident)),
+        let output = match &item.expr {
+            Expr::Identifier(ident) => by_name(&fold_case(ident)),
             Expr::Value(value) => match &value.value {
                 Literal::Number(digits, _) => {
                     let at =
                         digits.parse::<usize>().ok().and_then(|at| at.checked_sub(1)).filter(|at| *at < outputs.len());
                     let text = format!("ORDER BY position {digits} is not in select list");
-                    Some(at.ok_or_else(|| Trouble::new(text).at(value.span.start))?)
+                    Some(at.ok_or_else(|| SqlError::new(text).at(value.span.start))?)
                 }
                 _ => None,
             },
             _ => None,
         };
         let by = match output {
-            Some(index) => By::Output(index),
+            Some(index) => SortSource::Output(index),
             None => {
-                let node = planner.plan(meant(&own.expr, items))?.node;
-                // What is in the result already is not made again.
-                outputs.iter().position(|(_, own)| *own == node).map_or(By::Node(node), By::Output)
+                let node = planner.plan(resolve_output_reference(&item.expr, items))?.node;
+                // Reuse an output column instead of evaluating the expression twice.
+                outputs.iter().position(|(_, own)| *own == node).map_or(SortSource::Expr(node), SortSource::Output)
             }
         };
-        let nulls_first = own.options.nulls_first.unwrap_or(is_down);
-        orders.push(Order { by, is_down, nulls_first, place: own.expr.span().start });
+        let nulls_first = item.options.nulls_first.unwrap_or(is_descending);
+        orders.push(SortKey { by, is_descending, nulls_first, location: item.expr.span().start });
     }
     Ok(orders)
 }
 
-/// Puts rows in order, each beside what it is put in order by.
-pub(super) fn sort(made: &mut [(Vec<Value>, Row)], orders: &[Order]) {
-    made.sort_by(|(one, _), (other, _)| {
-        let places = one.iter().zip(other).zip(orders);
-        let order = places.map(|((one, other), order)| match (one.is_null(), other.is_null()) {
+/// Sorts (sort values, row) pairs.
+pub(super) fn sort(keyed_rows: &mut [(Vec<Value>, Row)], orders: &[SortKey]) {
+    keyed_rows.sort_by(|(one, _), (other, _)| {
+        let keys = one.iter().zip(other).zip(orders);
+        let order = keys.map(|((one, other), order)| match (one.is_null(), other.is_null()) {
             (true, true) => Ordering::Equal,
             (true, false) if order.nulls_first => Ordering::Less,
             (true, false) => Ordering::Greater,
             (false, true) if order.nulls_first => Ordering::Greater,
             (false, true) => Ordering::Less,
-            _ if order.is_down => other.order(one),
-            _ => one.order(other),
+            _ if order.is_descending => other.sql_cmp(one),
+            _ => one.sql_cmp(other),
         });
         order.into_iter().find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
     });
 }
 
-/// Puts rows that are made already in order.
-pub(super) fn ordered(
-    found: Relation,
+/// Applies `ORDER BY` to a finished result, such as a `UNION`.
+pub(super) fn sort_relation(
+    relation: Relation,
     order: Option<&OrderBy>,
     session: &mut Session<'_>,
-    views: &Views,
-) -> Result<Relation, Trouble> {
+    ctes: &Ctes,
+) -> Result<Relation, SqlError> {
     let outputs: Vec<Output> =
-        found.fields.iter().enumerate().map(|(index, field)| (field.clone(), Node::Column(index))).collect();
-    let orders = sorting(order, &[], &outputs, &mut Planner::new(session, &found.fields, views))?;
-    let mut made = Vec::new();
-    for row in found.rows {
-        let places = orders.iter().map(|order| match &order.by {
-            By::Output(index) => Ok(row[*index].clone()),
-            By::Node(node) => node.of(&row, session),
+        relation.fields.iter().enumerate().map(|(index, field)| (field.clone(), ExprNode::Column(index))).collect();
+    let orders = plan_order_by(order, &[], &outputs, &mut Planner::new(session, &relation.fields, ctes))?;
+    let mut keyed_rows = Vec::new();
+    for row in relation.rows {
+        let keys = orders.iter().map(|order| match &order.by {
+            SortSource::Output(index) => Ok(row[*index].clone()),
+            SortSource::Expr(node) => node.eval(&row, session),
         });
-        made.push((places.collect::<Result<Vec<_>, _>>()?, Arc::clone(&row)));
+        keyed_rows.push((keys.collect::<Result<Vec<_>, _>>()?, Arc::clone(&row)));
     }
-    sort(&mut made, &orders);
-    Ok(Relation { fields: found.fields, rows: made.into_iter().map(|(_, row)| row).collect() })
+    sort(&mut keyed_rows, &orders);
+    Ok(Relation { fields: relation.fields, rows: keyed_rows.into_iter().map(|(_, row)| row).collect() })
 }
 
 /// `LIMIT` and `OFFSET`.
-pub(super) fn cut(
-    found: &mut Relation,
+pub(super) fn apply_limit(
+    relation: &mut Relation,
     clause: Option<&LimitClause>,
     session: &mut Session<'_>,
-    views: &Views,
-) -> Result<(), Trouble> {
+    ctes: &Ctes,
+) -> Result<(), SqlError> {
     let (limit, offset) = match clause {
         None => return Ok(()),
         Some(LimitClause::LimitOffset { limit, offset, .. }) => {
@@ -127,23 +125,23 @@ pub(super) fn cut(
         }
         Some(LimitClause::OffsetCommaLimit { .. }) => {
             return Err(
-                Trouble::new("LIMIT #,# syntax is not supported").with_hint("Use separate LIMIT and OFFSET clauses.")
+                SqlError::new("LIMIT #,# syntax is not supported").with_hint("Use separate LIMIT and OFFSET clauses.")
             );
         }
     };
-    let mut number = |name: &str, expression: Option<&Expr>| -> Result<Option<usize>, Trouble> {
+    let mut number = |name: &str, expression: Option<&Expr>| -> Result<Option<usize>, SqlError> {
         let Some(expression) = expression else { return Ok(None) };
-        let mut planner = Planner::new(session, &[], views);
+        let mut planner = Planner::new(session, &[], ctes);
         let planned = planner.plan(expression)?;
-        let value = planner.coerced(planned, Kind::Big, expression.span().start)?.node.of(&[], session)?;
+        let value = planner.coerce(planned, SqlType::Big, expression.span().start)?.node.eval(&[], session)?;
         let Some(number) = value.to_integer() else { return Ok(None) };
-        usize::try_from(number).map(Some).map_err(|_| Trouble::new(format!("{name} must not be negative")))
+        usize::try_from(number).map(Some).map_err(|_| SqlError::new(format!("{name} must not be negative")))
     };
     if let Some(offset) = number("OFFSET", offset)? {
-        found.rows.drain(..offset.min(found.rows.len()));
+        relation.rows.drain(..offset.min(relation.rows.len()));
     }
     if let Some(limit) = number("LIMIT", limit)? {
-        found.rows.truncate(limit);
+        relation.rows.truncate(limit);
     }
     Ok(())
 }

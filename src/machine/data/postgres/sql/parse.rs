@@ -1,32 +1,31 @@
-//! From text to statements, with PostgreSQL's complaints about what is none.
+//! Parses SQL and translates parser errors into PostgreSQL's messages.
 
 use sqlparser::ast::{Expr, Statement};
 use sqlparser::dialect::PostgreSqlDialect;
 use sqlparser::parser::{Parser, ParserError};
 use sqlparser::tokenizer::{Token, Tokenizer};
 
-use super::trouble::Trouble;
+use super::error::SqlError;
 
-/// So many words and signs make an expression too deep: `1+1+1…` is one inside the other, and a plan is made by going down. PostgreSQL's
-/// own limit (`max_stack_depth`) lies higher.
+/// Maximum tokens in one expression: `1+1+1…` nests, and planning recurses. PostgreSQL's own limit (`max_stack_depth`) is
+/// higher.
 const CHAIN_MAX: usize = 400;
 
-/// Brackets within brackets: the parser tries more than one way at each of them.
+/// Maximum bracket depth; the parser backtracks at every level.
 const BRACKETS_MAX: usize = 24;
 
-/// All statements of a text.
-pub(crate) fn statements(sql: &str) -> Result<Vec<Statement>, Trouble> {
+pub(crate) fn statements(sql: &str) -> Result<Vec<Statement>, SqlError> {
     check_depth(sql)?;
-    let read = with_roles(sql);
-    Parser::parse_sql(&PostgreSqlDialect {}, &read).map_err(|error| complaint(&error, sql))
+    let rewritten = rewrite_create_user(sql);
+    Parser::parse_sql(&PostgreSqlDialect {}, &rewritten).map_err(|error| syntax_error(&error, sql))
 }
 
-/// Source of the words: `check_stack_depth` in `stack_depth.c`.
-fn check_depth(sql: &str) -> Result<(), Trouble> {
-    // What is no token the parser complains about.
+/// Source of the message: `check_stack_depth` in `stack_depth.c`.
+fn check_depth(sql: &str) -> Result<(), SqlError> {
+    // The parser reports tokenizer errors later.
     let tokens = Tokenizer::new(&PostgreSqlDialect {}, sql).tokenize().unwrap_or_default();
     let mut tokens = tokens.iter().filter(|token| !matches!(token, Token::Whitespace(_)));
-    // A comma begins anew, but only within its brackets.
+    // A comma resets the count to its value at the enclosing bracket.
     let (mut chain, mut open) = (0, vec![0]);
     let is_too_deep = tokens.any(|token| {
         match token {
@@ -43,11 +42,12 @@ fn check_depth(sql: &str) -> Result<(), Trouble> {
     });
     let hint = "Increase the configuration parameter \"max_stack_depth\" (currently 2048kB), after ensuring the platform's stack depth \
                 limit is adequate.";
-    if is_too_deep { Err(Trouble::new("stack depth limit exceeded").with_hint(hint)) } else { Ok(()) }
+    if is_too_deep { Err(SqlError::new("stack depth limit exceeded").with_hint(hint)) } else { Ok(()) }
 }
 
-/// `CREATE USER` is `CREATE ROLE`, which the parser reads in the way of PostgreSQL; both words have the same length.
-fn with_roles(sql: &str) -> String {
+/// `CREATE USER` means `CREATE ROLE`, which the parser reads as PostgreSQL does. Both have the same length, so locations stay
+/// valid.
+fn rewrite_create_user(sql: &str) -> String {
     let mut text = sql.to_owned();
     for (at, _) in sql.to_ascii_lowercase().match_indices("create user ") {
         let before = sql[..at].trim_end();
@@ -58,43 +58,43 @@ fn with_roles(sql: &str) -> String {
     text
 }
 
-/// One expression, as a default or a condition keeps it.
-pub(crate) fn expression(text: &str) -> Result<Expr, Trouble> {
+/// Parses a stored default or `CHECK` condition.
+pub(crate) fn expression(text: &str) -> Result<Expr, SqlError> {
     let parser = Parser::new(&PostgreSqlDialect {}).try_with_sql(text);
-    parser.and_then(|mut parser| parser.parse_expr()).map_err(|error| complaint(&error, text))
+    parser.and_then(|mut parser| parser.parse_expr()).map_err(|error| syntax_error(&error, text))
 }
 
-/// The parser names a place; what stands there is what PostgreSQL complains about.
-fn complaint(error: &ParserError, sql: &str) -> Trouble {
+/// Builds PostgreSQL's message from the token at the location that the parser reports.
+fn syntax_error(error: &ParserError, sql: &str) -> SqlError {
     let text = match error {
         ParserError::TokenizerError(text) | ParserError::ParserError(text) => text,
-        ParserError::RecursionLimitExceeded => return Trouble::not_modelled("statements as deep as this one"),
+        ParserError::RecursionLimitExceeded => return SqlError::not_modelled("statements as deep as this one"),
     };
-    let place = text.rsplit_once(" at Line: ").and_then(|(_, rest)| {
+    let location = text.rsplit_once(" at Line: ").and_then(|(_, rest)| {
         let (line, column) = rest.split_once(", Column: ")?;
         Some((line.trim().parse().ok()?, column.trim().trim_end_matches('.').parse().ok()?))
     });
     let is_end = text.contains("found: EOF");
-    let Some((line, column)) = place.filter(|_| !is_end) else {
+    let Some((line, column)) = location.filter(|_| !is_end) else {
         if !is_end {
-            return Trouble::not_modelled(&format!("this statement: {text}"));
+            return SqlError::not_modelled(&format!("this statement: {text}"));
         }
         let last = sql.lines().count().max(1);
         let column = sql.lines().last().map_or(0, |line| line.chars().count()) + 1;
-        return Trouble { place: Some((last, column)), ..Trouble::new("syntax error at end of input") };
+        return SqlError { location: Some((last, column)), ..SqlError::new("syntax error at end of input") };
     };
-    let column = mistyped(sql.lines().nth(line - 1).unwrap_or_default(), column);
+    let column = adjust_error_column(sql.lines().nth(line - 1).unwrap_or_default(), column);
     let rest: String = sql.split_inclusive('\n').skip(line - 1).flat_map(str::chars).skip(column - 1).collect();
-    let said = if text.starts_with("Unterminated string") {
+    let message = if text.starts_with("Unterminated string") {
         format!("unterminated quoted string at or near \"{rest}\"")
     } else {
-        format!("syntax error at or near \"{}\"", word(&rest))
+        format!("syntax error at or near \"{}\"", first_token(&rest))
     };
-    Trouble { place: Some((line, column)), ..Trouble::new(said) }
+    SqlError { location: Some((line, column)), ..SqlError::new(message) }
 }
 
 /// In `SELECT * form users` the parser takes `form` for a name and stops behind it, PostgreSQL stops before it.
-fn mistyped(line: &str, column: usize) -> usize {
+fn adjust_error_column(line: &str, column: usize) -> usize {
     let before: String = line.chars().take(column - 1).collect();
     let words = before.trim_end();
     let word = words.rsplit(char::is_whitespace).next().unwrap_or_default();
@@ -102,16 +102,15 @@ fn mistyped(line: &str, column: usize) -> usize {
     if !word.is_empty() && ahead.trim_end().ends_with('*') { ahead.chars().count() + 1 } else { column }
 }
 
-/// The first word, text or sign of what is left.
-fn word(rest: &str) -> String {
-    let mut letters = rest.chars();
-    match letters.next() {
+fn first_token(rest: &str) -> String {
+    let mut chars = rest.chars();
+    match chars.next() {
         Some(quote @ ('\'' | '"')) => {
-            let inner: String = letters.take_while(|letter| *letter != quote).collect();
+            let inner: String = chars.take_while(|ch| *ch != quote).collect();
             if quote == '"' { inner } else { format!("'{inner}'") }
         }
         Some(first) if first.is_alphanumeric() || first == '_' => {
-            rest.chars().take_while(|letter| letter.is_alphanumeric() || *letter == '_' || *letter == '.').collect()
+            rest.chars().take_while(|ch| ch.is_alphanumeric() || *ch == '_' || *ch == '.').collect()
         }
         Some(first) => first.to_string(),
         None => String::new(),

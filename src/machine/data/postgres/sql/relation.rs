@@ -1,34 +1,33 @@
-//! Rows under named columns: what a query reads, and what it gives.
+//! Relations, the input and output of queries, and column name resolution.
 
 use std::sync::Arc;
 
 use sqlparser::ast::Ident;
 use sqlparser::tokenizer::Location;
 
-use super::catalog::{KeySort, Row, Table};
-use super::kind::Kind;
-use super::trouble::Trouble;
+use super::catalog::{KeyKind, Row, Table};
+use super::error::SqlError;
+use super::types::SqlType;
 
 /// A column that expressions can name.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Field {
-    /// The table, or the name that the query gives it.
+    /// The table's name or alias.
     pub(crate) table: String,
     pub(crate) name: String,
-    pub(crate) kind: Kind,
+    pub(crate) kind: SqlType,
     /// Whether it belongs to the primary key of its table.
     pub(crate) is_primary: bool,
-    /// `*` passes over it, and so does its name without that of its table: another column stands for it.
+    /// Skipped by `*` and by unqualified names, because another column takes its place.
     pub(crate) is_hidden: bool,
 }
 
 impl Field {
-    pub(crate) fn new(table: &str, name: &str, kind: Kind) -> Self {
+    pub(crate) fn new(table: &str, name: &str, kind: SqlType) -> Self {
         Self { table: table.to_owned(), name: name.to_owned(), kind, is_primary: false, is_hidden: false }
     }
 }
 
-/// Rows under fields.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Relation {
     pub(crate) fields: Vec<Field>,
@@ -37,16 +36,16 @@ pub(crate) struct Relation {
 
 impl Relation {
     /// One row without columns: what `SELECT 1` reads.
-    pub(crate) fn nothing() -> Self {
+    pub(crate) fn single_empty_row() -> Self {
         Self { fields: Vec::new(), rows: vec![Arc::from([])] }
     }
 
-    pub(crate) fn of_table(table: &Table, name: &str) -> Self {
-        Self { fields: fields(table, name), rows: table.rows.clone() }
+    pub(crate) fn from_table(table: &Table, name: &str) -> Self {
+        Self { fields: table_fields(table, name), rows: table.rows.clone() }
     }
 
-    /// Under another name, and other names of its columns as far as they are given.
-    pub(crate) fn called(mut self, name: &str, columns: &[String]) -> Self {
+    /// Renames the relation and as many columns as names are given.
+    pub(crate) fn with_alias(mut self, name: &str, columns: &[String]) -> Self {
         for field in &mut self.fields {
             field.table = name.to_owned();
         }
@@ -57,54 +56,53 @@ impl Relation {
     }
 }
 
-pub(crate) fn fields(table: &Table, name: &str) -> Vec<Field> {
-    let primary = table.keys.iter().find(|key| key.sort == KeySort::Primary);
+pub(crate) fn table_fields(table: &Table, name: &str) -> Vec<Field> {
+    let primary = table.keys.iter().find(|key| key.sort == KeyKind::Primary);
     let is_primary = |at: usize| primary.is_some_and(|key| key.columns.contains(&at));
     let columns = table.columns.iter().enumerate();
     columns.map(|(at, own)| Field { is_primary: is_primary(at), ..Field::new(name, &own.name, own.kind) }).collect()
 }
 
-/// A name as the catalogue has it: small, unless it stands between quotes.
-pub(crate) fn folded(ident: &Ident) -> String {
+/// Lowercases an identifier unless it is quoted.
+pub(crate) fn fold_case(ident: &Ident) -> String {
     if ident.quote_style.is_some() { ident.value.clone() } else { ident.value.to_lowercase() }
 }
 
-/// The column that a name means.
-pub(crate) fn find(fields: &[Field], parts: &[Ident]) -> Result<usize, Trouble> {
-    let names: Vec<String> = parts.iter().map(folded).collect();
-    let place = parts.first().map_or(Location { line: 0, column: 0 }, |part| part.span.start);
+pub(crate) fn find_column(fields: &[Field], parts: &[Ident]) -> Result<usize, SqlError> {
+    let names: Vec<String> = parts.iter().map(fold_case).collect();
+    let location = parts.first().map_or(Location { line: 0, column: 0 }, |part| part.span.start);
     let (table, name) = match names.as_slice() {
         [name] => (None, name),
         [.., table, name] => (Some(table), name),
-        [] => return Err(Trouble::new("no column is named")),
+        [] => return Err(SqlError::new("no column is named")),
     };
-    let is_meant = |(_, field): &&(usize, &Field)| {
+    let is_match = |(_, field): &&(usize, &Field)| {
         field.name == *name && table.map_or(!field.is_hidden, |table| field.table == *table)
     };
     let all: Vec<(usize, &Field)> = fields.iter().enumerate().collect();
-    let found: Vec<&(usize, &Field)> = all.iter().filter(is_meant).collect();
+    let found: Vec<&(usize, &Field)> = all.iter().filter(is_match).collect();
     match (found.as_slice(), table) {
         ([(index, _)], _) => Ok(*index),
         ([], Some(table)) if !fields.iter().any(|field| field.table == *table) => {
-            Err(Trouble::new(format!("missing FROM-clause entry for table \"{table}\"")).at(place))
+            Err(SqlError::new(format!("missing FROM-clause entry for table \"{table}\"")).at(location))
         }
-        ([], Some(table)) => Err(Trouble::new(format!("column {table}.{name} does not exist")).at(place)),
+        ([], Some(table)) => Err(SqlError::new(format!("column {table}.{name} does not exist")).at(location)),
         ([], None) => {
-            let trouble = Trouble::new(format!("column \"{name}\" does not exist")).at(place);
-            Err(match similar(fields, name) {
-                Some(field) => trouble.with_hint(format!(
+            let error = SqlError::new(format!("column \"{name}\" does not exist")).at(location);
+            Err(match closest_field(fields, name) {
+                Some(field) => error.with_hint(format!(
                     "Perhaps you meant to reference the column \"{}.{}\".",
                     field.table, field.name
                 )),
-                None => trouble,
+                None => error,
             })
         }
-        _ => Err(Trouble::new(format!("column reference \"{name}\" is ambiguous")).at(place)),
+        _ => Err(SqlError::new(format!("column reference \"{name}\" is ambiguous")).at(location)),
     }
 }
 
 /// The one column whose name is nearest, if it is near enough. Source: `updateFuzzyAttrMatchState` in `parse_relation.c`.
-fn similar<'f>(fields: &'f [Field], name: &str) -> Option<&'f Field> {
+fn closest_field<'f>(fields: &'f [Field], name: &str) -> Option<&'f Field> {
     let distance = |field: &&Field| levenshtein(&field.name, name);
     let best = fields.iter().min_by_key(distance)?;
     let least = distance(&best);

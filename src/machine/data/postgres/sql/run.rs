@@ -1,28 +1,28 @@
-//! Statements one after the other, with the transactions that they stand in.
+//! Statement execution and transactions.
 
 use std::sync::Arc;
 
 use sqlparser::ast::{Set, Statement};
 
 use super::catalog::Cluster;
-use super::kind::Kind;
-use super::relation::{Field, Relation, folded};
-use super::select::Views;
+use super::error::SqlError;
+use super::relation::{Field, Relation, fold_case};
+use super::select::Ctes;
 use super::session::Session;
-use super::trouble::Trouble;
+use super::types::SqlType;
 use super::value::Value;
-use super::{alter, change, define, drop, insert, parse, select};
+use super::{alter, create, drop, insert, modify, parse, select};
 
-/// The longest answer, in bytes. podlab's own limit.
-const ANSWER_MAX: usize = 16 << 20;
-/// What each value in it takes besides its text.
-const CELL_SIZE: usize = 32;
+/// podlab's own limit.
+const RESULT_MAX_BYTES: usize = 16 << 20;
+/// Bytes counted per value in addition to its text.
+const CELL_OVERHEAD: usize = 32;
 
-/// What a statement has come to.
+/// The result of a successful statement.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outcome {
     pub(crate) table: Option<Relation>,
-    /// `INSERT 0 1`
+    /// The command tag, such as `INSERT 0 1`.
     pub(crate) tag: String,
     pub(crate) notices: Vec<String>,
 }
@@ -32,91 +32,90 @@ impl Outcome {
         Self { tag: tag.into(), ..Self::default() }
     }
 
-    fn shown(table: Relation) -> Self {
+    fn from_relation(table: Relation) -> Self {
         Self { tag: format!("SELECT {}", table.rows.len()), table: Some(table), ..Self::default() }
     }
 }
 
-/// A transaction that somebody has begun.
+/// An open explicit transaction.
 #[derive(Clone, Debug)]
 pub(crate) struct Transaction {
-    /// Everything as it was before.
+    /// The snapshot to roll back to.
     before: Cluster,
-    /// One of its statements went wrong.
     pub(crate) has_failed: bool,
 }
 
-/// Runs all statements of a text, as one transaction unless it has its own; what was done before an error is undone then.
+/// Runs the statements of `sql`. Without explicit transaction control they form one transaction, which an error rolls back.
 pub(crate) fn run(
     sql: &str,
     session: &mut Session<'_>,
     transaction: &mut Option<Transaction>,
-) -> (Vec<Outcome>, Option<Trouble>) {
-    let mut done = Vec::new();
+) -> (Vec<Outcome>, Option<SqlError>) {
+    let mut outcomes = Vec::new();
     let statements = match parse::statements(sql) {
         Ok(statements) => statements,
-        Err(trouble) => {
-            fail(transaction);
-            return (done, Some(trouble));
+        Err(error) => {
+            mark_failed(transaction);
+            return (outcomes, Some(error));
         }
     };
     let mut before = session.cluster.clone();
     for statement in &statements {
         let has_failed = transaction.as_ref().is_some_and(|own| own.has_failed);
-        let result = match about_transaction(statement, session, transaction) {
+        let result = match run_transaction_control(statement, session, transaction) {
             Some(outcome) => {
                 before = session.cluster.clone();
                 Ok(outcome)
             }
             None if has_failed => {
-                Err(Trouble::new("current transaction is aborted, commands ignored until end of transaction block"))
+                Err(SqlError::new("current transaction is aborted, commands ignored until end of transaction block"))
             }
-            None => execute(statement, session).and_then(presentable),
+            None => execute(statement, session).and_then(check_result_size),
         };
         match result {
-            Ok(outcome) => done.push(Outcome { notices: std::mem::take(&mut session.notices), ..outcome }),
-            Err(trouble) => {
-                undo(session, before);
-                fail(transaction);
-                return (done, Some(trouble));
+            Ok(outcome) => outcomes.push(Outcome { notices: std::mem::take(&mut session.notices), ..outcome }),
+            Err(error) => {
+                roll_back(session, before);
+                mark_failed(transaction);
+                return (outcomes, Some(error));
             }
         }
     }
-    (done, None)
+    (outcomes, None)
 }
 
-/// What is shown to a client has to be written, sent and read.
-fn presentable(outcome: Outcome) -> Result<Outcome, Trouble> {
+/// Bounds the cost of encoding, sending and decoding a result.
+fn check_result_size(outcome: Outcome) -> Result<Outcome, SqlError> {
     let rows = outcome.table.iter().flat_map(|table| &table.rows);
-    let size: usize = rows.map(|row| row.iter().map(|value| CELL_SIZE + value.text().len()).sum::<usize>()).sum();
-    if size > ANSWER_MAX {
-        return Err(Trouble::not_modelled("such long answers: ask for fewer rows, or count them"));
+    let size: usize = rows.map(|row| row.iter().map(|value| CELL_OVERHEAD + value.text().len()).sum::<usize>()).sum();
+    if size > RESULT_MAX_BYTES {
+        return Err(SqlError::not_modelled("such long answers: ask for fewer rows, or count them"));
     }
     Ok(outcome)
 }
 
-fn fail(transaction: &mut Option<Transaction>) {
+fn mark_failed(transaction: &mut Option<Transaction>) {
     if let Some(transaction) = transaction {
         transaction.has_failed = true;
     }
 }
 
-/// Puts everything back; numbers that a sequence has given out stay given out.
-fn undo(session: &mut Session<'_>, before: Cluster) {
+/// Restores the snapshot, except for sequences, which never go back.
+fn roll_back(session: &mut Session<'_>, before: Cluster) {
     let mut after = std::mem::replace(session.cluster, before);
-    for (name, base) in &mut session.cluster.databases {
+    for (name, database) in &mut session.cluster.databases {
         let Some(later) = after.databases.remove(name) else { continue };
         let is_behind = |(name, last): (&String, &i64)| later.sequences.get(name).is_some_and(|later| later > last);
-        if base.sequences.iter().any(is_behind) {
-            for (sequence, last) in &mut Arc::make_mut(base).sequences {
+        if database.sequences.iter().any(is_behind) {
+            for (sequence, last) in &mut Arc::make_mut(database).sequences {
                 *last = later.sequences.get(sequence).map_or(*last, |later| (*last).max(*later));
             }
-            session.cluster.changes += 1;
+            session.cluster.change_count += 1;
         }
     }
 }
 
-fn about_transaction(
+fn run_transaction_control(
     statement: &Statement,
     session: &mut Session<'_>,
     transaction: &mut Option<Transaction>,
@@ -133,7 +132,7 @@ fn about_transaction(
         }
         Statement::Commit { .. } => match transaction.take() {
             Some(own) if own.has_failed => {
-                undo(session, own.before);
+                roll_back(session, own.before);
                 "ROLLBACK"
             }
             Some(_) => "COMMIT",
@@ -144,7 +143,7 @@ fn about_transaction(
         },
         Statement::Rollback { savepoint: None, .. } => {
             match transaction.take() {
-                Some(own) => undo(session, own.before),
+                Some(own) => roll_back(session, own.before),
                 None => warn(session, "there is no transaction in progress"),
             }
             "ROLLBACK"
@@ -153,39 +152,39 @@ fn about_transaction(
     }))
 }
 
-/// The client has gone in the middle of a transaction.
+/// Rolls back a transaction that the client left open.
 pub(crate) fn abandon(transaction: Transaction, cluster: &mut Cluster) {
     *cluster = transaction.before;
 }
 
-fn execute(statement: &Statement, session: &mut Session<'_>) -> Result<Outcome, Trouble> {
+fn execute(statement: &Statement, session: &mut Session<'_>) -> Result<Outcome, SqlError> {
     match statement {
-        Statement::Query(query) => select::run(query, session, &Views::new()).map(Outcome::shown),
+        Statement::Query(query) => select::run(query, session, &Ctes::new()).map(Outcome::from_relation),
         Statement::Insert(own) => insert::insert(own, session),
-        Statement::Update(own) => change::update(own, session),
-        Statement::Delete(own) => change::delete(own, session),
-        Statement::Truncate(own) => change::truncate(own, session),
-        Statement::CreateTable(own) => define::table(own, session),
+        Statement::Update(own) => modify::update(own, session),
+        Statement::Delete(own) => modify::delete(own, session),
+        Statement::Truncate(own) => modify::truncate(own, session),
+        Statement::CreateTable(own) => create::table(own, session),
         Statement::AlterTable(own) => alter::alter(own, session),
-        Statement::CreateIndex(own) => define::index(own, session),
-        Statement::CreateDatabase { db_name, .. } => define::database(db_name, session),
-        Statement::CreateRole(own) => define::role(own, session),
+        Statement::CreateIndex(own) => create::index(own, session),
+        Statement::CreateDatabase { db_name, .. } => create::database(db_name, session),
+        Statement::CreateRole(own) => create::role(own, session),
         Statement::Drop { object_type, if_exists, names, cascade, .. } => {
             drop::drop(*object_type, names, (*if_exists, *cascade), session)
         }
         Statement::ShowVariable { variable } => {
-            let name = variable.iter().map(folded).collect::<Vec<_>>().join(".");
+            let name = variable.iter().map(fold_case).collect::<Vec<_>>().join(".");
             let value = session.settings.get(&name).cloned();
             let value =
-                value.ok_or_else(|| Trouble::new(format!("unrecognized configuration parameter \"{name}\"")))?;
-            let field = Field::new("", &name, Kind::Text);
+                value.ok_or_else(|| SqlError::new(format!("unrecognized configuration parameter \"{name}\"")))?;
+            let field = Field::new("", &name, SqlType::Text);
             let rows = vec![[Value::Text(value.into())].into()];
-            Ok(Outcome { tag: "SHOW".into(), ..Outcome::shown(Relation { fields: vec![field], rows }) })
+            Ok(Outcome { tag: "SHOW".into(), ..Outcome::from_relation(Relation { fields: vec![field], rows }) })
         }
         Statement::Set(Set::SingleAssignment { .. } | Set::SetTimeZone { .. } | Set::SetNames { .. }) => {
             Ok(Outcome::tagged("SET"))
         }
-        // There is one owner, and whoever connects may do what they like.
+        // Privileges are not modelled: every role may do everything.
         Statement::Grant(_) => Ok(Outcome::tagged("GRANT")),
         Statement::Revoke(_) => Ok(Outcome::tagged("REVOKE")),
         Statement::Vacuum(_) => Ok(Outcome::tagged("VACUUM")),
@@ -194,7 +193,7 @@ fn execute(statement: &Statement, session: &mut Session<'_>) -> Result<Outcome, 
         other => {
             let text = other.to_string();
             let words: Vec<&str> = text.split_whitespace().take(2).collect();
-            Err(Trouble::not_modelled(&words.join(" ")))
+            Err(SqlError::not_modelled(&words.join(" ")))
         }
     }
 }

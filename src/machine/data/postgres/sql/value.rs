@@ -1,16 +1,15 @@
-//! Values: how they are read, written and compared.
+//! SQL values: parsing, formatting and comparison.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::call::checked_length;
 use super::decimal::Decimal;
-use super::kind::Kind;
-use super::span::Span;
+use super::error::SqlError;
+use super::functions::check_length;
+use super::interval::Interval;
 use super::time;
-use super::trouble::Trouble;
+use super::types::SqlType;
 
-/// A value.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Value {
     Null,
@@ -22,18 +21,17 @@ pub(crate) enum Value {
     /// Days since 1970.
     Date(i64),
     /// Microseconds since 1970.
-    Stamp(i64),
-    Span(Span),
+    Timestamp(i64),
+    Interval(Interval),
 }
 
-impl Kind {
-    /// A value from its text.
-    pub(crate) fn read(self, text: &str) -> Result<Value, Trouble> {
+impl SqlType {
+    pub(crate) fn parse_value(self, text: &str) -> Result<Value, SqlError> {
         let invalid = || {
             let name = if let Self::Numeric(_) = self { "numeric".to_owned() } else { self.name() };
-            Trouble::new(format!("invalid input syntax for type {name}: \"{text}\""))
+            SqlError::new(format!("invalid input syntax for type {name}: \"{text}\""))
         };
-        let outside = || Trouble::new(format!("\"{text}\" is out of range for type {}", self.name()));
+        let out_of_range = || SqlError::new(format!("\"{text}\" is out of range for type {}", self.name()));
         let trimmed = text.trim();
         Ok(match self {
             Self::Boolean => match trimmed.to_lowercase().as_str() {
@@ -42,54 +40,58 @@ impl Kind {
                 _ => return Err(invalid()),
             },
             Self::Small | Self::Integer | Self::Big => match trimmed.parse::<i128>() {
-                Ok(number) => self.checked(i64::try_from(number).ok()).map_err(|_| outside_of(self, text))?,
+                Ok(number) => {
+                    self.checked_integer(i64::try_from(number).ok()).map_err(|_| integer_range_error(self, text))?
+                }
                 Err(error) => match error.kind() {
                     std::num::IntErrorKind::PosOverflow | std::num::IntErrorKind::NegOverflow => {
-                        return Err(outside_of(self, text));
+                        return Err(integer_range_error(self, text));
                     }
                     _ => return Err(invalid()),
                 },
             },
-            Self::Numeric(_) => self.fitted(Value::Decimal(Decimal::parse(trimmed).ok_or_else(invalid)??), false)?,
+            Self::Numeric(_) => {
+                self.apply_modifier(Value::Decimal(Decimal::parse(trimmed).ok_or_else(invalid)??), false)?
+            }
             Self::Real | Self::Double => {
                 let number: f64 = trimmed.parse().map_err(|_| invalid())?;
                 let is_huge = number.is_infinite() && trimmed.bytes().any(|byte| byte.is_ascii_digit());
-                if is_huge { Err(outside()) } else { self.checked_float(number) }?
+                if is_huge { Err(out_of_range()) } else { self.checked_float(number) }?
             }
-            Self::Date | Self::Timestamp | Self::Timestamptz => time::read(self, text)?,
-            Self::Interval => Value::Span(Span::read(text)?),
-            Self::Uuid => Value::Text(uuid(trimmed).ok_or_else(invalid)?.into()),
+            Self::Date | Self::Timestamp | Self::Timestamptz => time::parse(self, text)?,
+            Self::Interval => Value::Interval(Interval::parse(text)?),
+            Self::Uuid => Value::Text(normalize_uuid(trimmed).ok_or_else(invalid)?.into()),
             Self::Json | Self::Jsonb => {
-                let read: serde_json::Value =
-                    serde_json::from_str(text).map_err(|_| Trouble::new("invalid input syntax for type json"))?;
-                if self == Self::Json { Value::Text(text.into()) } else { Value::Text(spaced(&read).into()) }
+                let parsed: serde_json::Value =
+                    serde_json::from_str(text).map_err(|_| SqlError::new("invalid input syntax for type json"))?;
+                if self == Self::Json { Value::Text(text.into()) } else { Value::Text(format_jsonb(&parsed).into()) }
             }
-            Self::Varchar(_) | Self::Char(_) => self.fitted(Value::Text(text.into()), false)?,
+            Self::Varchar(_) | Self::Char(_) => self.apply_modifier(Value::Text(text.into()), false)?,
             Self::Text | Self::Name | Self::Unknown | Self::Void => Value::Text(text.into()),
         })
     }
 
-    /// A number with as many digits as its type keeps, if it can be one.
-    pub(crate) fn checked_float(self, number: f64) -> Result<Value, Trouble> {
-        let kept = if self == Self::Real { f64::from(number as f32) } else { number };
-        match kept.is_infinite() && number.is_finite() {
-            true => Err(Trouble::new("value out of range: overflow")),
-            false => Ok(Value::Float(kept)),
+    /// Rounds to this type's precision; fails on overflow.
+    pub(crate) fn checked_float(self, number: f64) -> Result<Value, SqlError> {
+        let stored = if self == Self::Real { f64::from(number as f32) } else { number };
+        match stored.is_infinite() && number.is_finite() {
+            true => Err(SqlError::new("value out of range: overflow")),
+            false => Ok(Value::Float(stored)),
         }
     }
 
-    /// A value of the right sort as a column of this type keeps it: rounded, padded, not too long. A cast cuts what is too long.
-    pub(crate) fn fitted(self, value: Value, is_cast: bool) -> Result<Value, Trouble> {
+    /// Rounds, pads and checks a value against the type's length or precision. A cast truncates text instead of failing.
+    pub(crate) fn apply_modifier(self, value: Value, is_cast: bool) -> Result<Value, SqlError> {
         Ok(match (self, value) {
             (Self::Numeric(Some((precision, scale))), Value::Decimal(number)) => {
                 let rounded = number.rounded(scale)?;
-                let most = i64::from(precision) - i64::from(scale);
-                if rounded.whole_digits() > most {
-                    let most = if most == 0 { "1".to_owned() } else { format!("10^{most}") };
+                let limit = i64::from(precision) - i64::from(scale);
+                if rounded.integer_digits() > limit {
+                    let limit = if limit == 0 { "1".to_owned() } else { format!("10^{limit}") };
                     let detail = format!(
-                        "A field with precision {precision}, scale {scale} must round to an absolute value less than {most}."
+                        "A field with precision {precision}, scale {scale} must round to an absolute value less than {limit}."
                     );
-                    return Err(Trouble::new("numeric field overflow").with_detail(detail));
+                    return Err(SqlError::new("numeric field overflow").with_detail(detail));
                 }
                 Value::Decimal(rounded)
             }
@@ -97,26 +99,26 @@ impl Kind {
                 let count = text.chars().count();
                 let length = length as usize;
                 if count > length && !is_cast && text.chars().skip(length).any(|letter| letter != ' ') {
-                    return Err(Trouble::new(format!("value too long for type {}", self.name())));
+                    return Err(SqlError::new(format!("value too long for type {}", self.name())));
                 }
-                checked_length(if let Self::Char(_) = self { length } else { text.len() })?;
-                let mut kept: String = text.chars().take(length).collect();
+                check_length(if let Self::Char(_) = self { length } else { text.len() })?;
+                let mut stored: String = text.chars().take(length).collect();
                 if let Self::Char(_) = self {
-                    kept += &" ".repeat(length.saturating_sub(count));
+                    stored += &" ".repeat(length.saturating_sub(count));
                 }
-                Value::Text(kept.into())
+                Value::Text(stored.into())
             }
             (_, value) => value,
         })
     }
 }
 
-fn outside_of(kind: Kind, text: &str) -> Trouble {
-    Trouble::new(format!("value \"{text}\" is out of range for type {}", kind.name()))
+fn integer_range_error(kind: SqlType, text: &str) -> SqlError {
+    SqlError::new(format!("value \"{text}\" is out of range for type {}", kind.name()))
 }
 
-/// In groups of digits, however it was written.
-fn uuid(text: &str) -> Option<String> {
+/// Returns the canonical hyphenated form.
+fn normalize_uuid(text: &str) -> Option<String> {
     let text = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')).unwrap_or(text);
     let digits = text.replace('-', "").to_lowercase();
     let is_fine = digits.len() == 32 && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -124,16 +126,16 @@ fn uuid(text: &str) -> Option<String> {
 }
 
 /// JSON as `jsonb` writes it: a space after each comma and colon.
-fn spaced(value: &serde_json::Value) -> String {
+fn format_jsonb(value: &serde_json::Value) -> String {
     match value {
         serde_json::Value::Array(list) => {
-            format!("[{}]", list.iter().map(spaced).collect::<Vec<_>>().join(", "))
+            format!("[{}]", list.iter().map(format_jsonb).collect::<Vec<_>>().join(", "))
         }
         serde_json::Value::Object(map) => {
             let mut pairs: Vec<_> = map.iter().collect();
             pairs.sort_by_key(|(name, _)| (name.len(), name.as_str()));
             let pair = |(name, value): &(&String, &serde_json::Value)| {
-                format!("{}: {}", serde_json::Value::from(name.as_str()), spaced(value))
+                format!("{}: {}", serde_json::Value::from(name.as_str()), format_jsonb(value))
             };
             format!("{{{}}}", pairs.iter().map(pair).collect::<Vec<_>>().join(", "))
         }
@@ -142,11 +144,11 @@ fn spaced(value: &serde_json::Value) -> String {
 }
 
 /// As `float8out` writes it: the shortest text that means the same number.
-fn shown_float(number: f64, kind: Kind) -> String {
+fn format_float(number: f64, kind: SqlType) -> String {
     let size = number.abs();
-    let is_short = kind == Kind::Real;
-    // A shorter number needs fewer digits, and has a power of ten sooner.
-    let most = if is_short { 1e6 } else { 1e15 };
+    let is_real = kind == SqlType::Real;
+    // `real` has fewer digits and switches to exponent notation earlier.
+    let limit = if is_real { 1e6 } else { 1e15 };
     match number {
         _ if number.is_nan() => "NaN".into(),
         _ if number.is_infinite() => {
@@ -156,15 +158,15 @@ fn shown_float(number: f64, kind: Kind) -> String {
                 "-Infinity".into()
             }
         }
-        _ if size == 0.0 || (1e-4..most).contains(&size) => {
-            if is_short {
+        _ if size == 0.0 || (1e-4..limit).contains(&size) => {
+            if is_real {
                 (number as f32).to_string()
             } else {
                 number.to_string()
             }
         }
         _ => {
-            let text = if is_short { format!("{:e}", number as f32) } else { format!("{number:e}") };
+            let text = if is_real { format!("{:e}", number as f32) } else { format!("{number:e}") };
             let (digits, exponent) = text.split_once('e').unwrap_or((&text, "0"));
             let power: i32 = exponent.parse().unwrap_or(0);
             format!("{digits}e{}{:02}", if power < 0 { '-' } else { '+' }, power.abs())
@@ -172,7 +174,7 @@ fn shown_float(number: f64, kind: Kind) -> String {
     }
 }
 
-fn letters(text: &str) -> impl Iterator<Item = char> {
+fn lowercase_chars(text: &str) -> impl Iterator<Item = char> {
     text.chars().flat_map(char::to_lowercase)
 }
 
@@ -181,12 +183,12 @@ impl Value {
         *self == Self::Null
     }
 
-    /// As a client gets it; nothing for NULL.
-    pub(crate) fn shown(&self, kind: Kind) -> Option<String> {
+    /// The text that a client receives; `None` for NULL.
+    pub(crate) fn format(&self, kind: SqlType) -> Option<String> {
         Some(match self {
             Self::Null => return None,
-            Self::Boolean(is_so) => {
-                if *is_so {
+            Self::Boolean(flag) => {
+                if *flag {
                     "t".into()
                 } else {
                     "f".into()
@@ -194,12 +196,12 @@ impl Value {
             }
             Self::Integer(number) => number.to_string(),
             Self::Decimal(number) => number.to_string(),
-            Self::Float(number) => shown_float(*number, kind),
+            Self::Float(number) => format_float(*number, kind),
             Self::Text(text) => text.to_string(),
-            Self::Date(days) => time::shown_date(*days),
-            Self::Stamp(micros) if kind == Kind::Timestamptz => time::shown_stamp(*micros) + "+00",
-            Self::Stamp(micros) => time::shown_stamp(*micros),
-            Self::Span(span) => span.to_string(),
+            Self::Date(days) => time::format_date(*days),
+            Self::Timestamp(micros) if kind == SqlType::Timestamptz => time::format_timestamp(*micros) + "+00",
+            Self::Timestamp(micros) => time::format_timestamp(*micros),
+            Self::Interval(interval) => interval.to_string(),
         })
     }
 
@@ -210,17 +212,17 @@ impl Value {
         }
     }
 
-    /// How many steps it takes to look at it.
-    pub(crate) fn weight(&self) -> usize {
+    /// What the value costs of the session's step budget.
+    pub(crate) fn step_cost(&self) -> usize {
         1 + self.text().len() / 8
     }
 
-    /// A whole or an exact number as an exact one.
+    /// Zero for anything but integers and decimals.
     pub(crate) fn to_decimal(&self) -> Decimal {
         match self {
-            Self::Integer(number) => Decimal::whole(*number),
+            Self::Integer(number) => Decimal::from_integer(*number),
             Self::Decimal(number) => *number,
-            _ => Decimal::whole(0),
+            _ => Decimal::from_integer(0),
         }
     }
 
@@ -243,35 +245,35 @@ impl Value {
         }
     }
 
-    /// Values of different sorts stand apart from each other.
-    fn sort(&self) -> u8 {
+    /// Orders values of different type categories.
+    fn type_rank(&self) -> u8 {
         match self {
             Self::Boolean(_) => 0,
             Self::Integer(_) | Self::Decimal(_) | Self::Float(_) => 1,
             Self::Text(_) => 2,
-            Self::Date(_) | Self::Stamp(_) => 3,
-            Self::Span(_) => 4,
+            Self::Date(_) | Self::Timestamp(_) => 3,
+            Self::Interval(_) => 4,
             // NULL comes last.
             Self::Null => 5,
         }
     }
 
-    /// The order of two values; texts as `en_US.utf8` has them: letters first, then their case.
-    pub(crate) fn order(&self, other: &Self) -> Ordering {
+    /// Text follows the `en_US.utf8` collation: letters first, case as a tie-breaker.
+    pub(crate) fn sql_cmp(&self, other: &Self) -> Ordering {
         match (self, other) {
             (Self::Boolean(one), Self::Boolean(two)) => one.cmp(two),
             (Self::Integer(one), Self::Integer(two)) => one.cmp(two),
             (Self::Text(one), Self::Text(two)) if one == two => Ordering::Equal,
             (Self::Text(one), Self::Text(two)) => {
-                // A small letter comes before its capital.
-                letters(one).cmp(letters(two)).then_with(|| two.cmp(one))
+                // Lowercase sorts before uppercase.
+                lowercase_chars(one).cmp(lowercase_chars(two)).then_with(|| two.cmp(one))
             }
             (Self::Date(one), Self::Date(two)) => one.cmp(two),
-            (Self::Date(day), Self::Stamp(stamp)) => time::stamp_of_day(*day).cmp(stamp),
-            (Self::Stamp(stamp), Self::Date(day)) => stamp.cmp(&time::stamp_of_day(*day)),
-            (Self::Stamp(one), Self::Stamp(two)) => one.cmp(two),
-            (Self::Span(one), Self::Span(two)) => one.order(two),
-            (one, two) if one.sort() != two.sort() => one.sort().cmp(&two.sort()),
+            (Self::Date(day), Self::Timestamp(stamp)) => time::date_to_timestamp(*day).cmp(stamp),
+            (Self::Timestamp(stamp), Self::Date(day)) => stamp.cmp(&time::date_to_timestamp(*day)),
+            (Self::Timestamp(one), Self::Timestamp(two)) => one.cmp(two),
+            (Self::Interval(one), Self::Interval(two)) => one.sql_cmp(two),
+            (one, two) if one.type_rank() != two.type_rank() => one.type_rank().cmp(&two.type_rank()),
             (Self::Float(_), _) | (_, Self::Float(_)) => (self.to_float() + 0.0).total_cmp(&(other.to_float() + 0.0)),
             _ => self.to_decimal().cmp(&other.to_decimal()),
         }

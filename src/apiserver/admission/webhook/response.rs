@@ -1,0 +1,111 @@
+//! Parses and interprets the AdmissionReview response of a webhook.
+//!
+//! Source: `apiserver/pkg/admission/plugin/webhook/{errors/statuserror.go,request/admissionreview.go}`, `client-go/rest/request.go`.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use crate::status::{Reason, Status};
+use podlab_model::{ByteString, json_error, patch};
+
+use super::calls::CallResult;
+use super::hook::Hook;
+
+/// The response of a webhook that allows the request.
+#[derive(Debug, Default)]
+pub(super) struct Admitted {
+    /// A base64-encoded JSON patch.
+    pub(super) patch: Option<Value>,
+    pub(super) warnings: Vec<Arc<str>>,
+}
+
+/// Fails if the webhook denied the request, or if the call failed and the webhook fails closed.
+pub(super) fn interpret(hook: &Hook, result: CallResult) -> Result<Admitted, Box<Status>> {
+    let name = &hook.name.1;
+    let response = match result {
+        Ok(response) => response,
+        Err(_) if hook.ignores_failures => return Ok(Admitted::default()),
+        Err(detail) => return Err(Box::new(Status::internal(&format!("failed calling webhook \"{name}\": {detail}")))),
+    };
+    if response["allowed"] != true {
+        return Err(Box::new(denial_status(name, &response["status"])));
+    }
+    let warnings = response["warnings"].as_array().into_iter().flatten();
+    let warnings = warnings.filter_map(|one| Some(one.as_str()?.into())).collect();
+    let patch = match &response["patch"] {
+        Value::Null => None,
+        bytes => Some(bytes.clone()),
+    };
+    Ok(Admitted { patch, warnings })
+}
+
+/// Source: `ToStatusErr`.
+fn denial_status(name: &str, given: &Value) -> Status {
+    let text = |field: &str| given[field].as_str().unwrap_or_default();
+    let denied = format!("admission webhook \"{name}\" denied the request");
+    let message = match (text("message"), text("reason")) {
+        ("", "") => format!("{denied} without explanation"),
+        ("", reason) => format!("{denied}: {reason}"),
+        (message, _) => format!("{denied}: {message}"),
+    };
+    let code = given["code"].as_u64().and_then(|code| u16::try_from(code).ok()).unwrap_or(0).max(400);
+    Status::new(code, Reason::from_name(text("reason")), message)
+}
+
+/// Fails with 500 if the patch cannot be decoded or applied.
+pub(super) fn apply_patch(hook: &Hook, object: &Value, patch: &Value) -> Result<Value, Box<Status>> {
+    let failed = |detail: String| Box::new(Status::internal(&detail));
+    let bytes: ByteString = serde_json::from_value(patch.clone()).map_err(|error| failed(error.to_string()))?;
+    let operations: Value = serde_json::from_slice(&bytes.0).map_err(|error| {
+        let name = &hook.name.1;
+        failed(format!("received invalid patch from admission webhook \"{name}\": {error}"))
+    })?;
+    patch::apply_json(object, &operations).map_err(|error| failed(error.to_string()))
+}
+
+/// Extracts and checks the `response` of the AdmissionReview in an HTTP response.
+pub(crate) fn parse(status: u16, body: &[u8], uid: &str) -> CallResult {
+    let failed = |detail: String| Err(format!("failed to call webhook: {detail}"));
+    match status {
+        200..=206 => {}
+        404 => return failed("the server could not find the requested resource".into()),
+        405 => return failed("the server does not allow this method on the requested resource".into()),
+        503 => return failed("the server is currently unable to handle the request".into()),
+        500..=599 => {
+            let quoted_body = serde_json::Value::from(String::from_utf8_lossy(body).trim()).to_string();
+            return failed(format!("an error on the server ({quoted_body}) has prevented the request from succeeding"));
+        }
+        other => {
+            return failed(format!(
+                "the server responded with the status code {other} but did not return more information"
+            ));
+        }
+    }
+    let review: Value = match serde_json::from_slice(body) {
+        Ok(review) => review,
+        Err(error) => {
+            let (_, detail) = json_error::describe(&String::from_utf8_lossy(body), &error);
+            return failed(format!("couldn't get version/kind; json parse error: {detail}"));
+        }
+    };
+    let invalid = |detail: String| Err(format!("received invalid webhook response: {detail}"));
+    let (version, kind) = (review["apiVersion"].as_str().unwrap_or("/"), review["kind"].as_str().unwrap_or_default());
+    if (version, kind) != ("admission.k8s.io/v1", "AdmissionReview") {
+        return invalid(format!(
+            "expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got {version}, Kind={kind}"
+        ));
+    }
+    let response = &review["response"];
+    if response.is_null() {
+        return failed("webhook response was absent".into());
+    }
+    let given = response["uid"].as_str().unwrap_or_default();
+    if given != uid {
+        return invalid(format!("expected response.uid=\"{uid}\", got \"{given}\""));
+    }
+    if !response["patch"].is_null() && response["patchType"] != "JSONPatch" {
+        return invalid("webhook returned response.patch but not response.patchType".into());
+    }
+    Ok(response.clone())
+}

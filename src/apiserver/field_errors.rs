@@ -1,0 +1,168 @@
+//! Field validation errors (`field.ErrorList`), worded as in `apimachinery/pkg/util/validation/field/errors.go`.
+
+use std::fmt::Display;
+
+use serde_json::Value;
+
+use podlab_model::Kind;
+
+use super::status::{Details, FieldCause, Reason, Status};
+
+/// The validation errors of one object, in the order found.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Errors {
+    causes: Vec<FieldCause>,
+}
+
+impl Errors {
+    #[must_use]
+    pub(super) fn is_empty(&self) -> bool {
+        self.causes.is_empty()
+    }
+
+    pub(super) fn count(&self) -> usize {
+        self.causes.len()
+    }
+
+    /// `spec.containers: Required value: …`.
+    pub(super) fn required(&mut self, field: impl Display, detail: &str) {
+        self.add("FieldValueRequired", field, with_detail("Required value", detail));
+    }
+
+    /// `spec.replicas: Invalid value: -1: …`.
+    pub(super) fn invalid(&mut self, field: impl Display, value: impl Into<Value>, detail: impl Display) {
+        let message = format!("Invalid value: {}: {detail}", value.into());
+        self.add("FieldValueInvalid", field, message);
+    }
+
+    /// Like `invalid`, for a value already formatted in Go syntax.
+    pub(super) fn invalid_preformatted(&mut self, field: impl Display, value: &str, detail: impl Display) {
+        self.add("FieldValueInvalid", field, format!("Invalid value: {value}: {detail}"));
+    }
+
+    /// `spec.rule: Invalid value: …`, for a value too large to print.
+    pub(super) fn invalid_without_value(&mut self, field: impl Display, detail: &str) {
+        self.add("FieldValueInvalid", field, format!("Invalid value: {detail}"));
+    }
+
+    /// Like `invalid`, with the reason `FieldValueTypeInvalid`.
+    pub(super) fn wrong_type(&mut self, field: impl Display, value: impl Into<Value>, detail: impl Display) {
+        self.add("FieldValueTypeInvalid", field, format!("Invalid value: {}: {detail}", value.into()));
+    }
+
+    /// Whether any error prevents CEL validation rules from running.
+    /// Source: `hasBlockingErr` of `apiextensions-apiserver/pkg/registry/customresource/strategy.go`.
+    pub(super) fn has_blocking_error(&self) -> bool {
+        const BLOCKING_REASONS: [&str; 5] = [
+            "FieldValueNotSupported",
+            "FieldValueRequired",
+            "FieldValueTooLong",
+            "FieldValueTooMany",
+            "FieldValueTypeInvalid",
+        ];
+        self.causes.iter().any(|cause| BLOCKING_REASONS.contains(&cause.reason.as_str()))
+    }
+
+    /// Appends `nested`, prefixing each path with `field`.
+    pub(super) fn append_under(&mut self, field: &str, nested: Self) {
+        for cause in nested.causes {
+            let path = match cause.field.as_str() {
+                "" => field.to_owned(),
+                inner => format!("{field}.{inner}"),
+            };
+            self.add(&cause.reason, path, cause.message);
+        }
+    }
+
+    pub(super) fn append(&mut self, other: Self) {
+        other.causes.into_iter().for_each(|cause| self.add(&cause.reason, cause.field, cause.message));
+    }
+
+    /// One `Invalid value` for each of `messages`.
+    pub(super) fn all_invalid(&mut self, field: impl Display, value: &str, messages: Vec<String>) {
+        for message in messages {
+            self.invalid(&field, value, message);
+        }
+    }
+
+    /// `spec.restartPolicy: Unsupported value: "x": supported values: …`.
+    pub(super) fn unsupported(&mut self, field: impl Display, value: &str, supported: &[&str]) {
+        self.unsupported_value(field, &value.into(), supported);
+    }
+
+    /// Like `unsupported`, for any JSON value.
+    pub(super) fn unsupported_value(&mut self, field: impl Display, value: &Value, supported: &[&str]) {
+        self.unsupported_preformatted(field, &value.to_string(), supported);
+    }
+
+    pub(super) fn unsupported_preformatted(&mut self, field: impl Display, value: &str, supported: &[&str]) {
+        let quoted: Vec<_> = supported.iter().map(|one| format!("\"{one}\"")).collect();
+        let message = format!("Unsupported value: {value}: supported values: {}", quoted.join(", "));
+        self.add("FieldValueNotSupported", field, message);
+    }
+
+    /// `spec.containers[1].name: Duplicate value: "app"`.
+    pub(super) fn duplicate(&mut self, field: impl Display, value: impl Into<Value>) {
+        self.add("FieldValueDuplicate", field, format!("Duplicate value: {}", value.into()));
+    }
+
+    pub(super) fn duplicate_preformatted(&mut self, field: impl Display, value: &str) {
+        self.add("FieldValueDuplicate", field, format!("Duplicate value: {value}"));
+    }
+
+    /// `spec.containers[0].volumeMounts[0].name: Not found: "b"`.
+    pub(super) fn not_found(&mut self, field: impl Display, value: &str) {
+        self.add("FieldValueNotFound", field, format!("Not found: {}", Value::from(value)));
+    }
+
+    /// `spec: Forbidden: …`.
+    pub(super) fn forbidden(&mut self, field: impl Display, detail: &str) {
+        self.add("FieldValueForbidden", field, with_detail("Forbidden", detail));
+    }
+
+    /// `data: Too long: may not be more than 1048576 bytes`.
+    pub(super) fn too_long(&mut self, field: impl Display, bytes_max: usize) {
+        self.add("FieldValueTooLong", field, format!("Too long: may not be more than {bytes_max} bytes"));
+    }
+
+    /// `spec.list: Too many: 5: must have at most 3 items`.
+    pub(super) fn too_many(&mut self, field: impl Display, count: i64, max: i64) {
+        self.add("FieldValueTooMany", field, format!("Too many: {count}: must have at most {max} items"));
+    }
+
+    fn add(&mut self, reason: &str, field: impl Display, message: String) {
+        let cause = FieldCause { reason: reason.to_owned(), message, field: field.to_string() };
+        // `ErrorList.ToAggregate` leaves duplicates out.
+        if !self.causes.contains(&cause) {
+            self.causes.push(cause);
+        }
+    }
+
+    /// 422: `Pod "web" is invalid: …`.
+    #[must_use]
+    pub(super) fn into_status(self, kind: Kind, name: &str) -> Status {
+        let info = kind.info();
+        let group_kind =
+            if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
+        self.into_invalid(&group_kind, name)
+    }
+
+    /// 422 for something other than an object, such as a patch.
+    #[must_use]
+    pub(super) fn into_invalid(self, group_kind: &str, name: &str) -> Status {
+        let texts: Vec<_> = self.causes.iter().map(|cause| format!("{}: {}", cause.field, cause.message)).collect();
+        let summary = match &texts[..] {
+            [only] => only.clone(),
+            _ => format!("[{}]", texts.join(", ")),
+        };
+        let mut status = Status::new(422, Reason::Invalid, format!("{group_kind} \"{name}\" is invalid: {summary}"));
+        let (kind, group) = group_kind.split_once('.').unwrap_or((group_kind, ""));
+        let (name, group, kind) = (name.to_owned(), group.to_owned(), kind.to_owned());
+        status.details = Some(Box::new(Details { name, group, kind, causes: self.causes, ..Details::default() }));
+        status
+    }
+}
+
+fn with_detail(type_: &str, detail: &str) -> String {
+    if detail.is_empty() { type_.to_owned() } else { format!("{type_}: {detail}") }
+}

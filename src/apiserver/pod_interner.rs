@@ -1,0 +1,62 @@
+//! Interning of Pod specs and statuses, to save memory: Pods of one template share a spec, and Pods bound in the same second
+//! share a status.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_model::core::{PodSpec, PodStatus};
+use podlab_model::{Meta, Pod};
+
+/// Cache capacity; larger than the number of owners that create Pods at the same time.
+const OWNERS_MAX: usize = 256;
+
+/// Recently seen specs and statuses. A hit or miss affects only performance, never a response.
+#[derive(Clone, Debug, Default)]
+pub(super) struct PodInterner {
+    submitted: SpecsByOwner,
+    stored: SpecsByOwner,
+    status: Option<Arc<PodStatus>>,
+}
+
+impl PodInterner {
+    pub(super) fn intern_submitted_spec(&mut self, pod: &Pod) -> Arc<PodSpec> {
+        self.submitted.intern(pod)
+    }
+
+    pub(super) fn intern_stored_spec(&mut self, pod: &Pod) -> Arc<PodSpec> {
+        self.stored.intern(pod)
+    }
+
+    /// Returns the most recent status if it equals this one.
+    pub(super) fn intern_status(&mut self, one: &Arc<PodStatus>) -> Arc<PodStatus> {
+        match &self.status {
+            Some(last) if is_same(last, one) => Arc::clone(last),
+            _ => Arc::clone(self.status.insert(Arc::clone(one))),
+        }
+    }
+}
+
+/// The spec of the last Pod of each owner.
+#[derive(Clone, Debug, Default)]
+struct SpecsByOwner(BTreeMap<Box<str>, Arc<PodSpec>>);
+
+impl SpecsByOwner {
+    /// Returns the spec of the owner's previous Pod if it equals this Pod's.
+    fn intern(&mut self, pod: &Pod) -> Arc<PodSpec> {
+        let owner = pod.metadata.controller().map_or("", |owner| owner.uid.as_str());
+        if let Some(known) = self.0.get(owner)
+            && is_same(known, &pod.spec)
+        {
+            return Arc::clone(known);
+        }
+        if self.0.len() >= OWNERS_MAX {
+            self.0.clear();
+        }
+        self.0.insert(owner.into(), Arc::clone(&pod.spec));
+        Arc::clone(&pod.spec)
+    }
+}
+
+fn is_same<T: PartialEq>(one: &Arc<T>, other: &Arc<T>) -> bool {
+    Arc::ptr_eq(one, other) || one == other
+}

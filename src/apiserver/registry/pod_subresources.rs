@@ -1,0 +1,177 @@
+//! The `ephemeralcontainers` and `resize` subresources of Pods.
+//!
+//! Source: `pkg/registry/core/pod/strategy.go` (`podEphemeralContainersStrategy`, `podResizeStrategy`),
+//! `ValidatePodEphemeralContainersUpdate`, `ValidatePodResize`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::field_errors::Errors;
+use crate::field_path::Path;
+use crate::status::Status;
+use podlab_model::core::{Container, EphemeralContainer, ResourceRequirements};
+use podlab_model::metav1::WireQuantity;
+use podlab_model::{Meta, Object, Pod};
+
+use super::{internal_form, pod_spec, qos, resources};
+
+type ResourceList = BTreeMap<String, WireQuantity>;
+/// Marks the mirror Pod of a static Pod.
+const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
+
+/// The stored Pod with the ephemeral containers that were sent.
+///
+/// # Errors
+/// 422 if an existing ephemeral container is changed or removed.
+pub(crate) fn with_ephemeral_containers(sent: &Object, old: &Object) -> Result<Object, Box<Status>> {
+    let (Object::Pod(sent), Object::Pod(old)) = (sent, old) else { return Ok(old.clone()) };
+    let mut pod = Pod::clone(old);
+    pod.spec_mut().ephemeral_containers.clone_from(&sent.spec.ephemeral_containers);
+    let mut errors = Errors::default();
+    let present = pod.spec.ephemeral_containers.as_deref().unwrap_or_default();
+    for before in old.spec.ephemeral_containers.iter().flatten() {
+        let (verb, difference) = match present.iter().find(|one| one.name == before.name) {
+            None => ("removed", String::new()),
+            Some(after) if after != before => ("changed", internal_form::diff("EphemeralContainer", before, after)),
+            Some(_) => continue,
+        };
+        let detail = format!("existing ephemeral containers {:?} may not be {verb}\n{difference}", before.name);
+        errors.forbidden("spec.ephemeralContainers", &detail);
+    }
+    validate_ephemeral_containers(&pod, &mut errors);
+    finish(pod, old, errors)
+}
+
+/// The stored Pod with the container resources of `sent`; its other fields are ignored.
+///
+/// # Errors
+/// 422 if the QoS class or a resource other than CPU and memory would change.
+pub(crate) fn resized(sent: &Object, old: &Object) -> Result<Object, Box<Status>> {
+    let (Object::Pod(sent), Object::Pod(old)) = (sent, old) else { return Ok(old.clone()) };
+    let mut pod = Pod::clone(old);
+    let spec = pod.spec_mut();
+    copy_resources(&mut spec.containers, &sent.spec.containers);
+    let inits = sent.spec.init_containers.as_deref().unwrap_or_default();
+    copy_resources(spec.init_containers.as_deref_mut().unwrap_or_default(), inits);
+    let mut errors = Errors::default();
+    validate_resize(&pod, old, &mut errors);
+    finish(pod, old, errors)
+}
+
+/// Source: `dropNonResizeUpdates`.
+fn copy_resources(into: &mut [Container], sent: &[Container]) {
+    for container in into {
+        if let Some(wanted) = sent.iter().find(|one| one.name == container.name) {
+            container.resources.clone_from(&wanted.resources);
+            container.resize_policy.clone_from(&wanted.resize_policy);
+        }
+    }
+}
+
+/// Source: `ValidatePodResize`.
+fn validate_resize(pod: &Pod, old: &Pod, errors: &mut Errors) {
+    if old.metadata.annotation(MIRROR_ANNOTATION).is_some() {
+        errors.forbidden("", "static pods cannot be resized");
+        return;
+    }
+    let lists = |pod: &Pod| [pod.spec.init_containers.clone().unwrap_or_default(), pod.spec.containers.clone()];
+    let pairs = || ["initContainers", "containers"].into_iter().zip(lists(pod).into_iter().zip(lists(old)));
+    for (list, (new_containers, _)) in pairs() {
+        for (index, new) in new_containers.iter().enumerate() {
+            let field = Path::new("spec");
+            let field = field.child(list);
+            resources::validate(new.resources.as_ref(), field.index(index).child("resources"), errors);
+        }
+    }
+    let before = old.status.qos_class.as_deref().unwrap_or_else(|| qos::class_of(&old.spec));
+    if before != qos::class_of(&pod.spec) {
+        errors.invalid("spec", before, "Pod QOS Class may not change as a result of resizing");
+    }
+    for (list, (new_containers, old_containers)) in pairs() {
+        for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
+            let field = format!("spec.{list}[{index}].resources");
+            let any_removed = |pick: fn(&ResourceRequirements) -> Option<&ResourceList>| {
+                let list_of = |one: &Container| one.resources.as_ref().and_then(pick).cloned().unwrap_or_default();
+                let left = list_of(new);
+                list_of(old).keys().any(|name| !left.contains_key(name))
+            };
+            if any_removed(|all| all.requests.as_ref()) {
+                errors.forbidden(format_args!("{field}.requests"), "resource requests cannot be removed");
+            }
+            if any_removed(|all| all.limits.as_ref()) {
+                errors.forbidden(format_args!("{field}.limits"), "resource limits cannot be removed");
+            }
+        }
+    }
+    for (list, (new_containers, old_containers)) in pairs() {
+        for (index, (new, old)) in new_containers.iter().zip(&old_containers).enumerate() {
+            let is_init = list == "initContainers";
+            let restarts = || new.resize_policy.iter().flatten().any(|one| one.restart_policy == "RestartContainer");
+            if !is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
+                errors.forbidden("spec", "only cpu and memory resources are mutable");
+            } else if is_init && without_cpu_and_memory(new) != without_cpu_and_memory(old) {
+                let detail = "only cpu and memory resources for init or sidecar containers are mutable";
+                errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
+            } else if is_init && new != old && new.restart_policy.as_deref() != Some("Always") && restarts() {
+                let detail = "non-sidecar init containers with a resize policy of RestartContainer cannot be resized";
+                errors.forbidden(format_args!("spec.{list}[{index}]"), detail);
+            }
+        }
+    }
+}
+
+fn without_cpu_and_memory(container: &Container) -> Container {
+    let mut container = container.clone();
+    let resources = container.resources.get_or_insert_default();
+    for list in [&mut resources.requests, &mut resources.limits] {
+        let list = list.get_or_insert_default();
+        list.remove("cpu");
+        list.remove("memory");
+    }
+    container
+}
+
+fn finish(mut pod: Pod, old: &Arc<Pod>, errors: Errors) -> Result<Object, Box<Status>> {
+    if !errors.is_empty() {
+        return Err(Box::new(errors.into_status(podlab_model::Kind::Pod, old.metadata.name())));
+    }
+    if pod.spec == old.spec {
+        return Ok(Object::Pod(Arc::clone(old)));
+    }
+    pod.metadata.generation = Some(old.metadata.generation.unwrap_or(0) + 1);
+    Ok(pod.into())
+}
+
+pub(super) fn default_ephemeral_container(container: &mut EphemeralContainer) {
+    container.termination_message_path.get_or_insert_with(|| "/dev/termination-log".into());
+    container.termination_message_policy.get_or_insert_with(|| "File".into());
+    let is_latest = pod_spec::is_latest(container.image.as_deref().unwrap_or_default());
+    container.image_pull_policy.get_or_insert_with(|| if is_latest { "Always" } else { "IfNotPresent" }.into());
+}
+
+fn validate_ephemeral_containers(pod: &Pod, errors: &mut Errors) {
+    let mut names: Vec<&str> = pod.spec.containers.iter().map(|one| one.name.as_str()).collect();
+    names.extend(pod.spec.init_containers.iter().flatten().map(|one| one.name.as_str()));
+    for (index, container) in pod.spec.ephemeral_containers.iter().flatten().enumerate() {
+        let field = |name: &str| format!("spec.ephemeralContainers[{index}].{name}");
+        if container.name.is_empty() {
+            errors.required(field("name"), "");
+        } else if names.contains(&container.name.as_str()) {
+            errors.duplicate(field("name"), container.name.as_str());
+        }
+        if container.image.as_ref().is_none_or(String::is_empty) {
+            errors.required(field("image"), "");
+        }
+        if let Some(target) = container.target_container_name.as_deref().filter(|name| !name.is_empty())
+            && !pod
+                .spec
+                .containers
+                .iter()
+                .chain(pod.spec.init_containers.iter().flatten())
+                .any(|one| one.name == target)
+        {
+            errors.not_found(field("targetContainerName"), target);
+        }
+        names.push(&container.name);
+    }
+}

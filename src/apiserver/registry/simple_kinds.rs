@@ -1,0 +1,40 @@
+//! Kinds with little validation of their own: ControllerRevision, APIService, and the review kinds, which are never stored.
+
+use crate::field_errors::Errors;
+use podlab_engine::SimTime;
+use podlab_model::apiregistration::APIService;
+use podlab_model::apps::ControllerRevision;
+use podlab_model::authentication::{SelfSubjectReview, TokenReview};
+use podlab_model::authorization::{
+    LocalSubjectAccessReview, SelfSubjectAccessReview, SelfSubjectRulesReview, SubjectAccessReview,
+};
+
+use super::Strategy;
+
+impl Strategy for ControllerRevision {
+    fn validate(&self, errors: &mut Errors) {
+        if self.data.is_none() {
+            errors.required("data", "data is mandatory");
+        }
+        if self.revision < 0 {
+            errors.invalid("revision", self.revision, "must be greater than or equal to 0");
+        }
+    }
+
+    fn validate_update(&self, old: &Self, errors: &mut Errors) {
+        if self.data != old.data {
+            errors.invalid("data", serde_json::json!(self.data), "field is immutable");
+        }
+    }
+}
+
+impl Strategy for APIService {
+    has_status!();
+}
+
+impl Strategy for SelfSubjectReview {}
+impl Strategy for TokenReview {}
+impl Strategy for LocalSubjectAccessReview {}
+impl Strategy for SelfSubjectAccessReview {}
+impl Strategy for SelfSubjectRulesReview {}
+impl Strategy for SubjectAccessReview {}

@@ -1,0 +1,102 @@
+//! The services of this computer for the app: the embedded API server, and the user's shell.
+
+use std::net::SocketAddr;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command};
+
+use podlab_session::Session;
+use podlab_tui::host_services::{ForegroundProcess, HostServices};
+use podlab_wire::identity::Identity;
+use podlab_wire::kubeconfig;
+use podlab_wire::server::Server;
+use podlab_wire::session_channel::{self, SessionReceiver};
+
+use super::environment;
+
+/// Starts the API server on first use.
+#[derive(Default)]
+pub struct LocalHost {
+    server: Option<EmbeddedApiServer>,
+}
+
+struct EmbeddedApiServer {
+    receiver: SessionReceiver,
+    kubeconfig: PathBuf,
+    // Dropping the server ends it.
+    _server: Server,
+}
+
+impl HostServices for LocalHost {
+    fn start_api_server(&mut self) -> Result<PathBuf, String> {
+        if let Some(server) = &self.server {
+            return Ok(server.kubeconfig.clone());
+        }
+        let address = SocketAddr::from(([127, 0, 0, 1], 0));
+        let identity = Identity::new(address.ip()).map_err(|error| error.to_string())?;
+        let (sender, receiver) = session_channel::open();
+        let server = Server::start(address, &identity, sender).map_err(|error| format!("cannot listen: {error}"))?;
+        let kubeconfig = environment::kubeconfig_file();
+        let url = format!("https://{}", server.address());
+        kubeconfig::write(&kubeconfig, &kubeconfig::text(&identity, &url))
+            .map_err(|error| format!("cannot write {}: {error}", kubeconfig.display()))?;
+        self.server = Some(EmbeddedApiServer { receiver, kubeconfig: kubeconfig.clone(), _server: server });
+        Ok(kubeconfig)
+    }
+
+    fn kubeconfig(&self) -> Option<&Path> {
+        self.server.as_ref().map(|server| server.kubeconfig.as_path())
+    }
+
+    fn handle_requests(&mut self, session: Option<&mut Session>) -> bool {
+        let Some(server) = &mut self.server else { return false };
+        match session {
+            Some(session) => server.receiver.pump(session),
+            None => {
+                server.receiver.reject_all();
+                false
+            }
+        }
+    }
+
+    fn close_connections(&mut self) {
+        if let Some(server) = &mut self.server {
+            server.receiver.disconnect_all();
+        }
+    }
+
+    fn start_shell(&mut self, greeting: &str) -> Result<Box<dyn ForegroundProcess>, String> {
+        let path = self.kubeconfig().ok_or("the API server does not run yet")?;
+        let shell =
+            environment::variable("SHELL").filter(|shell| !shell.is_empty()).unwrap_or_else(|| "/bin/sh".into());
+        println_to_terminal(greeting);
+        let child = Command::new(&shell).env("KUBECONFIG", path).env("PODLAB_SHELL", "1").spawn();
+        child
+            .map(|child| Box::new(Shell(child)) as Box<dyn ForegroundProcess>)
+            .map_err(|error| format!("cannot start {shell}: {error}"))
+    }
+}
+
+#[expect(clippy::print_stdout, reason = "the terminal belongs to the shell by now, and this is its first line")]
+fn println_to_terminal(text: &str) {
+    println!("{text}");
+}
+
+impl Drop for LocalHost {
+    fn drop(&mut self) {
+        if let Some(server) = &self.server {
+            // A kubeconfig to a server that is gone is of no use; nothing else is in its folder.
+            drop(std::fs::remove_file(&server.kubeconfig));
+            drop(server.kubeconfig.parent().map(std::fs::remove_dir));
+        }
+    }
+}
+
+/// A shell that has the terminal.
+struct Shell(Child);
+
+impl ForegroundProcess for Shell {
+    fn has_exited(&mut self) -> bool {
+        // A process whose status cannot be read counts as exited.
+        !matches!(self.0.try_wait(), Ok(None))
+    }
+}

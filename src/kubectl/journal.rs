@@ -1,0 +1,82 @@
+//! The journal from which a suspended command is replayed: its requests, their replies and how much it has printed.
+
+use std::any::Any;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use podlab_apiserver::{Outcome, Payload, Status, StreamChunk, WatchEvent};
+use podlab_engine::SimTime;
+
+/// Identifies an issued request or timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Handle(pub(super) u64);
+
+/// A reply, without its id.
+#[derive(Clone, Debug)]
+pub enum Arrival {
+    Outcome(Outcome),
+    Events(Vec<WatchEvent>),
+    /// A watch ended.
+    Closed(Option<Box<Status>>),
+    Chunk(StreamChunk),
+    Timer,
+    /// The editor was closed.
+    Edited(Option<String>),
+}
+
+/// A journal entry. Entries are in program order.
+#[derive(Clone, Debug)]
+pub(super) enum Entry {
+    /// The command issued a step with this id.
+    Issued(u64),
+    /// The command consumed a reply.
+    Received(u64, Arc<Arrival>, SimTime),
+}
+
+/// The saved state of a loop, so that earlier iterations need not be replayed.
+#[derive(Clone, Debug)]
+pub(super) struct Checkpoint {
+    pub(super) printed: usize,
+    pub(super) now: SimTime,
+    pub(super) state: Arc<dyn Any + Send + Sync>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Journal {
+    pub(super) started: SimTime,
+    pub(super) entries: Vec<Entry>,
+    pub(super) inbox: VecDeque<(u64, Arc<Arrival>, SimTime)>,
+    pub(super) next_id: u64,
+    pub(super) printed: usize,
+    pub(super) streams: BTreeSet<u64>,
+    /// Keyed by the number of entries before the loop.
+    pub(super) checkpoints: BTreeMap<usize, Checkpoint>,
+}
+
+impl Journal {
+    pub(super) const EDITOR_ID: u64 = 0;
+
+    pub(super) fn start(&mut self, now: SimTime) {
+        self.started = now;
+    }
+
+    pub(super) fn enqueue(&mut self, id: u64, arrival: Arrival, now: SimTime) {
+        let ends_stream = match &arrival {
+            Arrival::Closed(_) | Arrival::Outcome(Err(_)) => true,
+            Arrival::Chunk(chunk) => chunk.exit_code.is_some(),
+            Arrival::Outcome(Ok(response)) => {
+                matches!(&response.payload, Payload::Stream(chunk) if chunk.exit_code.is_some())
+            }
+            _ => false,
+        };
+        if ends_stream {
+            self.streams.remove(&id);
+        }
+        self.inbox.push_back((id, Arc::new(arrival), now));
+    }
+
+    /// Watches and streams that are still open.
+    pub(super) fn open_streams(&self) -> impl Iterator<Item = u64> {
+        self.streams.iter().copied()
+    }
+}

@@ -1,0 +1,135 @@
+//! Translates POSIX basic and extended regular expressions to the syntax of the `regex` crate.
+//!
+//! **Not modelled.** Leftmost-longest matching (the first matching alternative wins), and backreferences such as `\1`.
+
+use std::iter::Peekable;
+use std::str::Chars;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Syntax {
+    /// `\(`, `\{` and `\|` are special, `(`, `{` and `|` are not: `grep`, `sed`, `expr`.
+    Basic,
+    /// The other way round: `grep -E`, `sed -E`, `awk`.
+    Extended,
+    /// Extended, without intervals such as `{2,3}`: Debian's mawk.
+    WithoutBraces,
+}
+
+#[must_use]
+pub(super) fn translate_regex(pattern: &str, syntax: Syntax) -> String {
+    let mut out = String::with_capacity(pattern.len() + 8);
+    let mut chars = pattern.chars().peekable();
+    let is_basic = syntax == Syntax::Basic;
+    // With nothing before it to repeat, `*` is a literal.
+    let mut is_start = true;
+    while let Some(c) = chars.next() {
+        let was_start = std::mem::replace(&mut is_start, false);
+        match c {
+            '\\' => match chars.next() {
+                Some('{') if is_basic => open_interval(&mut chars, &mut out),
+                Some(special @ ('(' | ')' | '}' | '|' | '+' | '?')) if is_basic => {
+                    out.push(special);
+                    is_start = special == '(' || special == '|';
+                }
+                escaped => translate_escape(escaped, &mut out),
+            },
+            '(' | ')' | '{' | '}' | '|' | '+' | '?' if is_basic => push_escaped(c, &mut out),
+            '*' if was_start && is_basic => push_escaped(c, &mut out),
+            '{' | '}' if syntax == Syntax::WithoutBraces => push_escaped(c, &mut out),
+            '{' if was_start || !is_interval(&chars) => push_escaped(c, &mut out),
+            '{' => open_interval(&mut chars, &mut out),
+            '^' if is_basic && !was_start => push_escaped(c, &mut out),
+            '^' => {
+                out.push(c);
+                is_start = true;
+            }
+            '$' if is_basic && !is_at_end(&chars) => push_escaped(c, &mut out),
+            '[' => translate_bracket_expression(&mut chars, &mut out),
+            c => out.push(c),
+        }
+    }
+    out
+}
+
+/// Whether the brace just read opens `{2}`, `{2,}`, `{2,3}` or `{,3}`; otherwise it is a literal.
+fn is_interval(chars: &Peekable<Chars<'_>>) -> bool {
+    let mut after = chars.clone().skip_while(|c| c.is_ascii_digit() || *c == ',');
+    chars.clone().next() != Some('}') && after.next() == Some('}')
+}
+
+/// Supplies the lower bound if the pattern omits it.
+fn open_interval(chars: &mut Peekable<Chars<'_>>, out: &mut String) {
+    out.push_str(if chars.peek() == Some(&',') { "{0" } else { "{" });
+}
+
+fn push_escaped(c: char, out: &mut String) {
+    out.push('\\');
+    out.push(c);
+}
+
+/// Whether a basic pattern, or a group of it, ends here.
+fn is_at_end(chars: &Peekable<Chars<'_>>) -> bool {
+    let rest: String = chars.clone().take(2).collect();
+    rest.is_empty() || rest == "\\)" || rest == "\\|"
+}
+
+fn translate_escape(escaped: Option<char>, out: &mut String) {
+    match escaped {
+        None => out.push_str("\\\\"),
+        Some(letter @ ('n' | 't' | 'r' | 'f' | 'v' | 'a' | 'w' | 'W' | 's' | 'S' | 'b' | 'B')) => {
+            push_escaped(letter, out)
+        }
+        // Word boundaries.
+        Some('<') => out.push_str("\\b"),
+        Some('>') => out.push_str("\\b"),
+        Some(letter) if letter.is_alphanumeric() => out.push(letter),
+        Some(sign) => push_escaped(sign, out),
+    }
+}
+
+/// Copies up to the closing bracket, and escapes characters that are special only to the `regex` crate.
+fn translate_bracket_expression(chars: &mut Peekable<Chars<'_>>, out: &mut String) {
+    out.push('[');
+    if chars.next_if_eq(&'^').is_some() {
+        out.push('^');
+    }
+    if chars.next_if_eq(&']').is_some() {
+        out.push_str("\\]");
+    }
+    while let Some(c) = chars.next() {
+        match c {
+            ']' => return out.push(']'),
+            '[' if chars.peek() == Some(&':') => {
+                out.push('[');
+                // A class such as `[:alpha:]`.
+                for c in chars.by_ref() {
+                    out.push(c);
+                    if c == ']' {
+                        break;
+                    }
+                }
+            }
+            '\\' => match chars.peek() {
+                Some(']') | None => push_escaped('\\', out),
+                _ => translate_escape(chars.next(), out),
+            },
+            '[' | '&' | '~' => push_escaped(c, out),
+            c => out.push(c),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn metacharacters_depend_on_the_syntax() {
+        let matches =
+            |pattern, text: &str| regex::Regex::new(&translate_regex(pattern, Syntax::Basic)).unwrap().is_match(text);
+        assert!(matches(r"a\(b\|c\)\{2\}$", "abc") && !matches("a(b", "ab") && matches("a(b", "a(b"));
+        assert!(matches("*a", "*a") && matches("[[:digit:]]x[^]]", "1xa") && matches(r"\<ab\>", "x ab y"));
+        assert!(matches("a$b", "a$b") && matches(r"^\(a\)", "ab") && matches("a^b", "a^b"));
+        assert_eq!(translate_regex("a{2}", Syntax::WithoutBraces), r"a\{2\}");
+    }
+}

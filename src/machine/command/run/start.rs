@@ -1,0 +1,111 @@
+//! Starts a tool: dispatches on its name and arguments.
+
+use std::sync::Arc;
+
+use super::{State, Stream, ToolProcess};
+use crate::command::filter::parse_filter;
+use crate::command::job::Job;
+use crate::command::sed_in_place::edit_in_place;
+use crate::command::{Context, run_immediate};
+use crate::cri::MachineEventKind;
+use crate::image::executable::Flavour;
+use crate::image::spec::parse_duration;
+use crate::kernel::Kernel;
+use crate::kernel::process::{ExitStatus, HostPid};
+use crate::kernel::run::Step;
+use podlab_engine::{SimDuration, SimTime};
+
+/// The memory that every tool uses, in bytes.
+const TOOL_MEMORY: u64 = 400 << 10;
+
+impl ToolProcess {
+    pub(super) fn start(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        if kernel.set_memory_usage(host, TOOL_MEMORY) {
+            return Some(Step::Exit(ExitStatus::OomKilled));
+        }
+        let argv = Arc::clone(&kernel.sandbox.processes.get(&host)?.argv);
+        let args = &argv[1..];
+        match &*Arc::clone(&self.tool.name) {
+            "sleep" => self.sleep(args, kernel.now),
+            "nohup" if args.is_empty() => self.finish(125, "missing operand"),
+            "env" | "nohup" => self.env(args, host, kernel),
+            "chroot" => self.chroot(args, host, kernel),
+            "yes" => self.yes(args),
+            "seq" => self.seq(args),
+            "tee" => self.tee(args, host, kernel),
+            "tar" => self.tar(args, host, kernel),
+            "sed" if self.try_edit_in_place(&argv, host, kernel) => None,
+            name => match parse_filter(&argv, self.tool.flavour) {
+                Ok(Some(command)) => {
+                    self.state = State::Filter(Box::new(Stream::new(command)));
+                    None
+                }
+                Ok(None) => self.start_command(&argv, host, kernel),
+                Err(error) => {
+                    self.finish(if matches!(name, "grep" | "egrep" | "fgrep" | "sort") { 2 } else { 1 }, &error)
+                }
+            },
+        }
+    }
+
+    /// Starts a tool that is not a filter: a job, or one that finishes immediately.
+    fn start_command(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let process = kernel.sandbox.processes.get(&host)?;
+        let (cause, container, env) = (process.cause, process.container, Arc::clone(&process.env));
+        let mut context = Context::new(kernel, host, argv, self.tool.flavour, env);
+        match Job::new(&mut context) {
+            Some(Ok(job)) => {
+                self.state = State::Job(Box::new(job));
+                return None;
+            }
+            Some(Err((code, text))) => return self.finish(code, &text),
+            None => {}
+        }
+        if let Some(code) = run_immediate(&mut context) {
+            return self.finish_with_output(context, code);
+        }
+        let note = format!("podlab does not model the command `{}`.", self.tool.name);
+        kernel.emit(cause, MachineEventKind::NotModelled { container: container?, note: note.into() });
+        self.finish(127, "not modelled by podlab")
+    }
+
+    /// `sed -i`; `false` for a `sed` that is a filter.
+    fn try_edit_in_place(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> bool {
+        let Some(env) = kernel.sandbox.processes.get(&host).map(|process| Arc::clone(&process.env)) else {
+            return false;
+        };
+        let mut context = Context::new(kernel, host, argv, self.tool.flavour, env);
+        let Some(code) = edit_in_place(&mut context) else { return false };
+        self.finish_with_output(context, code);
+        true
+    }
+
+    /// Queues the context's output and exits with `code`.
+    pub(super) fn finish_with_output(&mut self, context: Context<'_, '_>, code: i32) -> Option<Step> {
+        self.unwritten = [context.out, context.err];
+        self.finish(code, "")
+    }
+
+    /// `sleep number[suffix]…`: sleeps for the sum of the durations.
+    fn sleep(&mut self, args: &[String], now: SimTime) -> Option<Step> {
+        if args.is_empty() {
+            return self.finish(1, "missing operand");
+        }
+        let mut total = SimDuration::ZERO;
+        for word in args {
+            match parse_duration(word) {
+                Some(duration) => total += duration,
+                None if word == "infinity" || word == "inf" => {
+                    self.state = State::Sleep(None);
+                    return None;
+                }
+                None if self.tool.flavour == Flavour::Busybox => {
+                    return self.finish(1, &format!("invalid number '{word}'"));
+                }
+                None => return self.finish(1, &format!("invalid time interval '{word}'")),
+            }
+        }
+        self.state = State::Sleep(Some(now + total));
+        None
+    }
+}

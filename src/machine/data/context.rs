@@ -1,0 +1,165 @@
+//! A data server's access to its container: command line, files, log and ports.
+
+use std::sync::Arc;
+
+use jiff::Timestamp;
+
+use crate::command::basics::START_UNIX_SECONDS;
+use crate::fs::{Errno, File, Node, View, path};
+use crate::kernel::Kernel;
+use crate::kernel::container::Environment;
+use crate::kernel::process::HostPid;
+use crate::program::write_line;
+use podlab_engine::SimTime;
+
+/// The server's process and kernel, borrowed for one simulation step.
+pub(crate) struct ServerContext<'k, 'm> {
+    host: HostPid,
+    pub(crate) kernel: &'k mut Kernel<'m>,
+}
+
+impl<'k, 'm> ServerContext<'k, 'm> {
+    pub(crate) fn new(host: HostPid, kernel: &'k mut Kernel<'m>) -> Self {
+        Self { host, kernel }
+    }
+
+    pub(crate) fn now(&self) -> SimTime {
+        self.kernel.now
+    }
+
+    pub(crate) fn started_at(&self) -> SimTime {
+        self.kernel.process_start_time(self.host)
+    }
+
+    /// Wall-clock time.
+    pub(crate) fn unix_millis(&self) -> i64 {
+        unix_millis(self.kernel.now)
+    }
+
+    pub(crate) fn argv(&self) -> Arc<[String]> {
+        self.kernel.sandbox.processes.get(&self.host).map_or_else(|| [].into(), |process| Arc::clone(&process.argv))
+    }
+
+    pub(crate) fn env(&self) -> Environment {
+        self.kernel.sandbox.processes.get(&self.host).map(|process| Arc::clone(&process.env)).unwrap_or_default()
+    }
+
+    /// Whether `dir` itself is a mount point.
+    pub(crate) fn is_mounted(&self, dir: &str) -> bool {
+        let container = self.kernel.sandbox.processes.get(&self.host).and_then(|process| process.container);
+        let container = container.and_then(|id| self.kernel.sandbox.containers.get(&id));
+        container.is_some_and(|container| {
+            container.config.mounts.iter().any(|mount| mount.path.trim_end_matches('/') == dir)
+        })
+    }
+
+    pub(crate) fn cwd(&self) -> Arc<str> {
+        self.kernel.sandbox.processes.get(&self.host).map_or_else(|| "/".into(), |process| Arc::clone(&process.cwd))
+    }
+
+    /// The PID in the container's namespace.
+    pub(crate) fn pid(&self) -> u32 {
+        self.kernel.sandbox.processes.get(&self.host).map_or(1, |process| process.pid)
+    }
+
+    /// Consumes a PID for a notional child process that finishes within this step.
+    pub(crate) fn allocate_child_pid(&mut self) -> u32 {
+        let Some(namespace) = self.kernel.sandbox.processes.get(&self.host).map(|process| process.namespace) else {
+            return 0;
+        };
+        let host = self.kernel.shared.allocate_pid();
+        let last = self.kernel.sandbox.last_pids.get_or_insert_with(namespace, || 0);
+        *last = if self.kernel.sandbox.config.host_pid { host.0 } else { *last + 1 };
+        *last
+    }
+
+    pub(crate) fn println(&mut self, line: &str) {
+        write_line(self.host, 1, line, self.kernel);
+    }
+
+    pub(crate) fn eprintln(&mut self, line: &str) {
+        write_line(self.host, 2, line, self.kernel);
+    }
+
+    pub(crate) fn listen(&mut self, port: u16) -> Result<(), Errno> {
+        self.kernel.listen(self.host, port)
+    }
+
+    fn view(&mut self) -> Result<View<'_>, Errno> {
+        let process = self.kernel.sandbox.processes.get(&self.host).ok_or(Errno::NoProcess)?;
+        let (container, user, umask) = (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
+        self.kernel.view(container, user).map(|view| View { umask, ..view }).ok_or(Errno::NotFound)
+    }
+
+    /// Resolves `file` against the working directory.
+    pub(crate) fn absolute_path(&self, file: &str) -> String {
+        path::absolute(&self.cwd(), file)
+    }
+
+    pub(crate) fn read(&mut self, file: &str) -> Result<Arc<Vec<u8>>, Errno> {
+        let file = self.absolute_path(file);
+        self.view()?.read(&file)
+    }
+
+    /// Replaces a file atomically, as if by writing `scratch` and renaming it.
+    pub(crate) fn replace_file(&mut self, file: &str, scratch: &str, bytes: Vec<u8>) -> Result<(), Errno> {
+        let (file, scratch) = (self.absolute_path(file), self.absolute_path(scratch));
+        let mut view = self.view()?;
+        view.truncate(&scratch)?;
+        let node = view.remove(&scratch)?;
+        let meta = match node {
+            Node::File(File { meta, .. }) => meta,
+            _ => return Err(Errno::IsDirectory),
+        };
+        view.put_node(&file, Node::File(File { meta, ..File::new(bytes, meta.mode) }))
+    }
+
+    pub(crate) fn append(&mut self, file: &str, bytes: &[u8]) -> Result<(), Errno> {
+        let file = self.absolute_path(file);
+        self.view()?.write(&file, None, bytes).map(|_| ())
+    }
+
+    /// The entry names of a directory.
+    pub(crate) fn list(&mut self, dir: &str) -> Result<Vec<Arc<str>>, Errno> {
+        let dir = self.absolute_path(dir);
+        self.view()?.list(&dir)
+    }
+
+    /// Creates a zero-filled file of the given size.
+    pub(crate) fn allocate_file(&mut self, file: &str, bytes: u64) -> Result<(), Errno> {
+        let file = self.absolute_path(file);
+        let mut view = self.view()?;
+        view.truncate(&file)?;
+        match view.write_zeros(&file, bytes)? {
+            written if written == bytes => Ok(()),
+            _ => Err(Errno::NoSpace),
+        }
+    }
+
+    /// Removes a file if it exists.
+    pub(crate) fn remove(&mut self, file: &str) {
+        let file = self.absolute_path(file);
+        if let Ok(mut view) = self.view() {
+            let _missing = view.remove(&file);
+        }
+    }
+
+    pub(crate) fn make_directory(&mut self, dir: &str, mode: u16) -> Result<(), Errno> {
+        let dir = self.absolute_path(dir);
+        match self.view()?.make_directory(&dir, mode) {
+            Err(Errno::Exists) => Ok(()),
+            other => other,
+        }
+    }
+}
+
+/// Converts simulation time to wall-clock time.
+pub(crate) fn unix_millis(now: SimTime) -> i64 {
+    START_UNIX_SECONDS * 1_000 + i64::try_from(now.as_micros() / 1_000).unwrap_or(0)
+}
+
+/// Formats Unix milliseconds in UTC with a `strftime` format.
+pub(crate) fn format_time(millis: i64, format: &str) -> String {
+    let time = Timestamp::from_millisecond(millis).unwrap_or_default();
+    time.strftime(format).to_string()
+}

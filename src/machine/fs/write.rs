@@ -1,0 +1,242 @@
+//! File system operations that modify files, with accounting of bytes and inodes.
+
+use std::sync::Arc;
+
+use super::errno::Errno;
+use super::tree::{Content, Directory, File, Meta, Node};
+use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
+
+/// Bytes stored per file. Data beyond this is discarded but still counts as disk usage.
+const STORED_BYTES_MAX: u64 = 4 << 20;
+
+impl View<'_> {
+    /// Empties or creates a file, like `open(O_CREAT | O_TRUNC)`.
+    pub fn truncate(&mut self, path: &str) -> Result<(), Errno> {
+        let place = self.check_writable(path)?;
+        let before = self.length(&place);
+        self.account_bytes(&place.tree, before, 0)?;
+        self.set_bytes(&place, Arc::default(), 0)
+    }
+
+    /// Creates the file if it is missing, and updates its modification time.
+    pub fn touch(&mut self, path: &str) -> Result<(), Errno> {
+        let place = self.resolve(path)?;
+        if let Some(NodeRef::Directory(_)) = self.node_at(&place) {
+            return if place.is_read_only { Err(Errno::ReadOnly) } else { Ok(()) };
+        }
+        let place = self.check_writable(path)?;
+        let (bytes, zeros) = self.content(&place);
+        self.set_bytes(&place, bytes, zeros)
+    }
+
+    /// Writes `bytes` at `offset` (the end when `None`) and returns the new offset.
+    pub fn write(&mut self, path: &str, offset: Option<u64>, bytes: &[u8]) -> Result<u64, Errno> {
+        let place = self.check_writable(path)?;
+        let before = self.length(&place);
+        let start = offset.unwrap_or(before);
+        let end = start + bytes.len() as u64;
+        self.account_bytes(&place.tree, before, before.max(end))?;
+        let now = self.now;
+        if let Some(Node::File(File { content: Content::Bytes(stored, zeros), meta })) =
+            self.tree_mut(&place.tree).and_then(|tree| tree.get_mut(&place.parts))
+        {
+            overwrite(Arc::make_mut(stored), zeros, start, bytes);
+            meta.modified = now;
+            return Ok(end);
+        }
+        let (mut stored, mut zeros) = (Vec::new(), 0);
+        overwrite(&mut stored, &mut zeros, start, bytes);
+        self.set_bytes(&place, stored.into(), zeros)?;
+        Ok(end)
+    }
+
+    /// Appends `count` zero bytes without storing them. Returns how many fit; fails if none do.
+    pub fn write_zeros(&mut self, path: &str, count: u64) -> Result<u64, Errno> {
+        let place = self.check_writable(path)?;
+        let before = self.length(&place);
+        let fits = count.min(self.free_bytes(&place.tree));
+        if fits == 0 && count > 0 {
+            return Err(Errno::NoSpace);
+        }
+        self.account_bytes(&place.tree, before, before + fits)?;
+        let (bytes, zeros) = self.content(&place);
+        self.set_bytes(&place, bytes, zeros + fits)?;
+        Ok(fits)
+    }
+
+    fn length(&self, place: &ResolvedPath) -> u64 {
+        match self.node_at(place) {
+            Some(NodeRef::File(file)) => file.len(),
+            _ => 0,
+        }
+    }
+
+    fn content(&self, place: &ResolvedPath) -> (Arc<Vec<u8>>, u64) {
+        match self.node_at(place) {
+            Some(NodeRef::File(File { content: Content::Bytes(bytes, zeros), .. })) => (Arc::clone(bytes), *zeros),
+            _ => (Arc::default(), 0),
+        }
+    }
+
+    fn set_bytes(&mut self, place: &ResolvedPath, bytes: Arc<Vec<u8>>, zeros: u64) -> Result<(), Errno> {
+        let (now, user, mode) = (self.now, self.user, 0o666 & !self.umask);
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        if let Some(Node::File(file)) = tree.get_mut(&place.parts) {
+            file.content = Content::Bytes(bytes, zeros);
+            file.meta.modified = now;
+            return Ok(());
+        }
+        self.account_inodes(&place.tree, 0, 1)?;
+        let (group, _) = self.group_for_new_entry(place);
+        let meta = Meta { mode, owner: user, group, modified: now };
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        tree.put(&place.parts, Node::File(File { content: Content::Bytes(bytes, zeros), meta })).map(|_| ())
+    }
+
+    /// Updates inode usage; fails when inodes run out, even if bytes are free.
+    fn account_inodes(&mut self, tree: &Tree, before: u64, after: u64) -> Result<(), Errno> {
+        if let Tree::Volume(handle) = tree
+            && self.volumes.get(handle).is_none_or(|volume| !volume.is_node_local || volume.options.in_memory)
+        {
+            return Ok(());
+        }
+        let wanted = (self.disk.inodes_used + after).saturating_sub(before);
+        if after > before && wanted > self.disk.inodes() {
+            return Err(Errno::NoSpace);
+        }
+        self.disk.inodes_used = wanted;
+        Ok(())
+    }
+
+    fn free_bytes(&self, tree: &Tree) -> u64 {
+        match tree {
+            Tree::Volume(handle) => self.volumes.get(handle).map_or(0, |volume| {
+                if volume.is_node_local { volume.free().min(self.disk.free()) } else { volume.free() }
+            }),
+            _ => self.disk.free(),
+        }
+    }
+
+    /// Updates byte usage for a change in a file's size; fails if it does not fit.
+    fn account_bytes(&mut self, tree: &Tree, before: u64, after: u64) -> Result<(), Errno> {
+        if after > before && after - before > self.free_bytes(tree) {
+            return Err(Errno::NoSpace);
+        }
+        let adjust = |total: &mut u64| *total = (*total + after).saturating_sub(before);
+        match tree {
+            Tree::Volume(handle) => {
+                let Some(volume) = self.volumes.get_mut(handle) else { return Err(Errno::NotFound) };
+                adjust(&mut volume.used);
+                if volume.is_node_local && !volume.options.in_memory {
+                    adjust(&mut self.disk.used);
+                }
+            }
+            Tree::Root => {
+                adjust(self.layer_bytes);
+                adjust(&mut self.disk.used);
+            }
+            Tree::Host | Tree::Pod => adjust(&mut self.disk.used),
+        }
+        Ok(())
+    }
+
+    pub fn make_directory(&mut self, path: &str, mode: u16) -> Result<(), Errno> {
+        let place = self.resolve(path)?;
+        if self.node_at(&place).is_some() || self.implicit_directory(path).is_some() {
+            return Err(Errno::Exists);
+        }
+        self.check_parent(&place)?;
+        let (group, inherits_setgid) = self.group_for_new_entry(&place);
+        let mode = mode & !self.umask | if inherits_setgid { SETGID } else { 0 };
+        let meta = Meta { mode, owner: self.user, group, modified: self.now };
+        let mut directory = Directory::with_mode(mode);
+        directory.meta = meta;
+        self.account_inodes(&place.tree, 0, 1)?;
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        tree.put(&place.parts, Node::Directory(directory)).map(|_| ())
+    }
+
+    /// Makes a symbolic link.
+    pub fn make_link(&mut self, path: &str, target: &str) -> Result<(), Errno> {
+        let place = self.resolve_link(path)?;
+        if self.node_at(&place).is_some() {
+            return Err(Errno::Exists);
+        }
+        self.check_parent(&place)?;
+        self.account_inodes(&place.tree, 0, 1)?;
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        tree.put(&place.parts, Node::Link(target.into())).map(|_| ())
+    }
+
+    /// Removes a file, link or directory, recursively; the caller checks whether that is intended.
+    pub fn remove(&mut self, path: &str) -> Result<Node, Errno> {
+        let place = self.resolve_link(path)?;
+        if self.node_at(&place).is_none() {
+            return Err(Errno::NotFound);
+        }
+        if self.implicit_directory(path).is_some() {
+            return Err(Errno::Busy);
+        }
+        self.check_parent(&place)?;
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        let node = tree.remove(&place.parts).ok_or(Errno::NotFound)?;
+        self.account_bytes(&place.tree, node_size(&node), 0)?;
+        self.account_inodes(&place.tree, node.inode_count(), 0)?;
+        Ok(node)
+    }
+
+    /// Creates `path` from `node`, replacing an existing file.
+    pub fn put_node(&mut self, path: &str, node: Node) -> Result<(), Errno> {
+        let place = self.check_writable(path)?;
+        let before = self.length(&place);
+        let was_there = u64::from(self.node_at(&place).is_some());
+        self.account_bytes(&place.tree, before, node_size(&node))?;
+        self.account_inodes(&place.tree, was_there, node.inode_count())?;
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        tree.put(&place.parts, node).map(|_| ())
+    }
+
+    /// Changes the permission bits, or the owner, of what is at `path`.
+    pub fn set_meta(&mut self, path: &str, change: impl FnOnce(&mut Meta)) -> Result<(), Errno> {
+        let place = self.resolve(path)?;
+        let owner = match self.node_at(&place) {
+            Some(NodeRef::File(file)) => file.meta.owner,
+            Some(NodeRef::Directory(directory)) => directory.meta.owner,
+            _ => return Err(Errno::NotFound),
+        };
+        if place.is_read_only {
+            return Err(Errno::ReadOnly);
+        }
+        if self.user != 0 && self.user != owner {
+            return Err(Errno::NotPermitted);
+        }
+        let tree = self.tree_mut(&place.tree).ok_or(Errno::NotFound)?;
+        match tree.get_mut(&place.parts) {
+            Some(Node::File(file)) => change(&mut file.meta),
+            Some(Node::Directory(directory)) => change(&mut directory.meta),
+            _ => change(&mut tree.meta),
+        }
+        Ok(())
+    }
+}
+
+/// Writes `bytes` at `start` of a file that consists of `stored` followed by `zeros` unstored zero bytes.
+fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
+    let before = stored.len() as u64 + *zeros;
+    let end = before.max(start + bytes.len() as u64);
+    let index = |at: u64| usize::try_from(at).unwrap_or(usize::MAX);
+    if end <= STORED_BYTES_MAX && !(start == before && bytes.iter().all(|byte| *byte == 0)) {
+        // Zeros become real as soon as something is written after or among them.
+        stored.resize(index(end), 0);
+        stored[index(start)..index(start) + bytes.len()].copy_from_slice(bytes);
+    }
+    *zeros = end - stored.len() as u64;
+}
+
+fn node_size(node: &Node) -> u64 {
+    match node {
+        Node::File(file) => file.len(),
+        Node::Directory(directory) => directory.size(),
+        Node::Link(_) => 0,
+    }
+}

@@ -1,0 +1,159 @@
+//! CPU time accounting. Commands cost virtual time, so that a busy loop cannot stop the clock.
+//!
+//! A process may run ahead of the clock by [`QUANTUM`]; then it is suspended until the clock catches up. Time spent blocked
+//! also counts towards catching up. The lead is inherited across fork and exec.
+
+use super::Kernel;
+use super::process::HostPid;
+use podlab_engine::{SimDuration, SimTime};
+
+/// Of a builtin, in microseconds. Measured: dash 0.5.12 does about a million `[ … ]` and `i=$((i+1))` a second on a desktop
+/// processor, bash a quarter of that; a container's share of a processor is smaller.
+pub const BUILTIN_COST: u64 = 10;
+/// Of a fork with what follows it, in microseconds. Measured: 0.4 ms for `(:)`, 0.8 to 1.6 ms for `/bin/true`, both in dash.
+pub const FORK_COST: u64 = 1_000;
+/// Of an `execve`, in microseconds: the difference of the two above.
+pub const EXEC_COST: u64 = 500;
+/// Of a kibibyte that a tool reads or writes, in microseconds: 50 MB a second, what small pipes and small disks manage.
+pub const KIB_COST: u64 = 20;
+/// How far a process may run ahead, in microseconds: about a scheduler time slice.
+const QUANTUM: u64 = 10_000;
+/// A busy loop is slowed further after every this many quanta, so that an hour of it is cheap to simulate.
+const SPINS_PER_SLOWDOWN: u64 = 100;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct CpuAccount {
+    /// How far the process is ahead of the clock, in microseconds.
+    ahead: u64,
+    /// The time up to which earlier costs are covered.
+    settled_at: SimTime,
+    /// Consecutive quanta used up without blocking.
+    spins: u64,
+    /// Whether it has used up its quantum and waits for the clock.
+    is_suspended: bool,
+    /// Total CPU time. Includes suspensions, which stand for time spent computing.
+    total: u64,
+    /// When a signal last ended a suspension.
+    interrupted_at: Option<SimTime>,
+    /// The container's CPU limit in millicores if below one core; otherwise 0.
+    quota: u64,
+    throttled_micros: u64,
+}
+
+impl CpuAccount {
+    /// Whether it keeps a processor busy.
+    #[must_use]
+    pub fn is_busy(&self) -> bool {
+        self.is_suspended
+    }
+
+    /// A child's account: the same lead over the clock, with zeroed totals.
+    #[must_use]
+    pub fn inherited(self) -> Self {
+        Self { total: 0, throttled_micros: 0, ..self }
+    }
+
+    /// Processor time used until now, in microseconds.
+    #[must_use]
+    pub fn spent(&self, now: SimTime) -> u64 {
+        let ahead = if self.is_suspended && now < self.settled_at { self.settled_at.since(now).as_micros() } else { 0 };
+        self.total.saturating_sub(self.within_quota(ahead))
+    }
+
+    #[must_use]
+    pub fn throttled_micros(&self) -> u64 {
+        self.throttled_micros
+    }
+
+    /// The part of `micros` during which the quota lets it run.
+    fn within_quota(&self, micros: u64) -> u64 {
+        if self.quota == 0 { micros } else { micros * self.quota / 1_000 }
+    }
+
+    /// Ends a suspension for a signal. At most once per instant, or two processes that signal each other would run for free.
+    pub fn interrupt(&mut self, now: SimTime) {
+        if self.interrupted_at != Some(now) {
+            self.interrupted_at = Some(now);
+            self.total = self.spent(now);
+            self.settled_at = self.settled_at.min(now);
+        }
+    }
+
+    /// Charges `cost` microseconds; returns the time until which the process must be suspended, if any.
+    fn charge(&mut self, now: SimTime, cost: u64) -> Option<SimTime> {
+        self.total += cost;
+        if now < self.settled_at {
+            // Woken early, by a child's exit or a writable pipe.
+            self.ahead += cost;
+            return Some(self.settled_at);
+        }
+        if now > self.settled_at {
+            let passed = now.since(self.settled_at).as_micros();
+            if passed > self.ahead + QUANTUM / 10 {
+                self.spins = 0;
+            }
+            self.ahead = self.ahead.saturating_sub(self.within_quota(passed));
+            self.settled_at = now;
+        }
+        self.ahead += cost;
+        self.is_suspended = self.ahead >= QUANTUM;
+        if !self.is_suspended {
+            return None;
+        }
+        self.spins += 1;
+        let slowdown = 1 + self.spins / SPINS_PER_SLOWDOWN * 10;
+        let ahead = std::mem::take(&mut self.ahead);
+        self.total += ahead * (slowdown - 1);
+        let busy = ahead * slowdown;
+        let takes = (busy * 1_000).checked_div(self.quota).unwrap_or(busy);
+        self.throttled_micros += takes - busy;
+        self.settled_at = now + SimDuration::from_micros(takes);
+        Some(self.settled_at)
+    }
+}
+
+impl Kernel<'_> {
+    /// Charges CPU time; returns the time until which the process must be suspended, if any.
+    pub fn charge_cpu(&mut self, host: HostPid, micros: u64) -> Option<SimTime> {
+        let now = self.now;
+        let process = self.sandbox.processes.get_mut(&host)?;
+        let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
+        let limit = container.and_then(|container| container.config.cpu_limit_milli);
+        process.cpu.quota = limit.filter(|limit| *limit < 1_000).map_or(0, |limit| limit.max(1));
+        process.cpu.charge(now, micros)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn elapsed_time_offsets_cost_and_excess_suspends() {
+        let mut account = CpuAccount::default();
+        let start = SimTime::from_secs(1);
+        assert_eq!(account.charge(start, QUANTUM - 1), None);
+        let later = start + SimDuration::from_micros(QUANTUM / 2);
+        assert_eq!(account.charge(later, QUANTUM / 4), None);
+        let until = account.charge(later, QUANTUM / 2).unwrap();
+        assert_eq!(account.charge(later, 0), Some(until));
+        assert_eq!(until.since(later).as_micros(), QUANTUM / 2 - 1 + QUANTUM / 4 + QUANTUM / 2);
+        assert!(account.is_busy());
+        assert_eq!(account.charge(until + SimDuration::from_secs(1), 1), None);
+        assert!(!account.is_busy());
+    }
+
+    #[test]
+    fn a_busy_loop_uses_all_elapsed_time() {
+        let (mut account, mut now) = (CpuAccount::default(), SimTime::from_secs(1));
+        for _ in 0..2_000 {
+            now = account.charge(now, QUANTUM).unwrap();
+        }
+        let passed = now.since(SimTime::from_secs(1)).as_micros();
+        assert_eq!(account.spent(now), passed);
+        // During a suspension only the elapsed part counts.
+        let end = account.charge(now, QUANTUM).unwrap();
+        let middle = now + SimDuration::from_micros(end.since(now).as_micros() / 2);
+        assert_eq!(account.spent(middle), passed + middle.since(now).as_micros());
+    }
+}

@@ -1,0 +1,43 @@
+//! Control commands such as `nginx -s reload`, which signal the running instance.
+
+use std::sync::Arc;
+
+use super::Program;
+use super::lifecycle::write_line;
+use super::template::Scope;
+use crate::cri::SignalSender;
+use crate::fs::path::base_name;
+use crate::kernel::Kernel;
+use crate::kernel::process::{Body, ExitStatus, HostPid, Process};
+
+impl Program {
+    /// Sends the signal that the last argument stands for.
+    pub(super) fn send_control_signal(&self, host: HostPid, kernel: &mut Kernel<'_>) -> ExitStatus {
+        let spec = Arc::clone(&self.spec);
+        let (Some(control), Some(caller)) = (&spec.tells, kernel.sandbox.processes.get(&host)) else {
+            return ExitStatus::Code(1);
+        };
+        let (pid, cause) = (caller.pid, caller.cause);
+        let name = |process: &Process| process.argv.first().map(|name| base_name(name).to_owned());
+        let is_running_instance = |other: &&Process| {
+            other.host != host
+                && other.is_alive()
+                && other.namespace == caller.namespace
+                && matches!(other.body, Body::Program(_))
+                && name(other) == name(caller)
+        };
+        let signal = caller.argv.last().and_then(|arg| control.signals.get(arg)).copied();
+        let target = kernel.sandbox.processes.values().find(is_running_instance).map(|process| process.host);
+        let error_message = match (signal, target) {
+            (Some(signal), Some(target)) => {
+                kernel.send_signal(target, signal, SignalSender::Process(pid), cause);
+                return ExitStatus::Code(0);
+            }
+            (None, _) => &control.unknown,
+            (_, None) => &control.missing,
+        };
+        let error_message = Scope::for_process(host, kernel).expand(error_message);
+        write_line(host, 2, &error_message, kernel);
+        ExitStatus::Code(1)
+    }
+}

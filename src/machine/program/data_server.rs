@@ -1,0 +1,52 @@
+//! Programs backed by a [data server](crate::data), which controls their lifecycle.
+
+use super::Program;
+use crate::cri::{HttpRequest, HttpResponse};
+use crate::data::context::ServerContext;
+use crate::kernel::Kernel;
+use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
+use crate::kernel::run::Step;
+use podlab_engine::SimDuration;
+
+/// The latency of a small in-memory request. Source: `redis-benchmark` with one client.
+const LATENCY: SimDuration = SimDuration::from_micros(100);
+
+impl Program {
+    /// If not, the program closes the connection.
+    #[must_use]
+    pub fn speaks_protocol_of(&self, request: &HttpRequest) -> bool {
+        self.spec.keeps.is_none_or(|kind| *request.method == *kind.protocol())
+    }
+
+    /// Steps the server and accounts for the memory of its data.
+    pub(super) fn step_data_server(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
+        let signals = std::mem::take(&mut self.signals);
+        let Some(data) = &mut self.data else { return Step::Exit(ExitStatus::Code(1)) };
+        let next = match data.step(&signals, &mut ServerContext::new(host, kernel)) {
+            Ok(next) => next,
+            Err(status) => return Step::Exit(status),
+        };
+        self.held_bytes = data.memory_bytes();
+        match self.update_memory(host, kernel) {
+            Ok(next_growth) => Step::Wait(WaitReason::Time, next.into_iter().chain(next_growth).min()),
+            Err(status) => Step::Exit(status),
+        }
+    }
+
+    /// `None` if the server closes the connection without a response, as it does when it exits.
+    pub(super) fn forward_to_data_server(
+        &mut self,
+        host: HostPid,
+        request: &HttpRequest,
+        kernel: &mut Kernel<'_>,
+    ) -> Option<(HttpResponse, SimDuration)> {
+        self.requests += 1;
+        self.in_flight += 1;
+        self.cpu_spent += self.spec.cpu.per_request.0;
+        let response =
+            self.data.as_mut()?.handle_request(&request.body, request.from, &mut ServerContext::new(host, kernel));
+        kernel.sandbox.make_ready(host);
+        let (bytes, latency) = response?;
+        Some((HttpResponse::plain(200, Vec::new(), bytes.into()), LATENCY + latency))
+    }
+}

@@ -1,0 +1,92 @@
+//! Schema-aware conversion of custom resources to CEL values: formatted strings become timestamps, durations or bytes, a
+//! `number` becomes a `double`, and field names are escaped to valid identifiers.
+//!
+//! Source: `apiserver/pkg/cel/common/values.go`, `apiserver/pkg/cel/escaping.go`. Not modelled: the special equality and
+//! concatenation of `set` and `map` lists.
+
+use std::sync::Arc;
+
+use ::cel::Value as Computed;
+use ::cel::common::types::{CelBytes, CelDouble};
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::Value;
+
+use super::value::{self, Any, List, Map};
+use super::{ENVIRONMENT, Scope, build_context};
+use crate::apiextensions::JSONSchemaProps;
+use crate::custom_schema::{field, items};
+
+/// CEL's reserved words.
+const RESERVED: [&str; 21] = [
+    "true",
+    "false",
+    "null",
+    "in",
+    "as",
+    "break",
+    "const",
+    "continue",
+    "else",
+    "for",
+    "function",
+    "if",
+    "import",
+    "let",
+    "loop",
+    "package",
+    "namespace",
+    "return",
+    "var",
+    "void",
+    "while",
+];
+
+pub(super) fn convert(value: &Value, schema: &JSONSchemaProps) -> Any {
+    match value {
+        Value::Object(fields) => {
+            let names = schema.properties.as_ref();
+            let entry = |(name, value): (&String, &Value)| {
+                let typed =
+                    field(schema, name).map_or_else(|| value::from_json(value), |schema| convert(value, schema));
+                // Only declared properties are escaped, not map keys.
+                let is_field = names.is_some_and(|names| names.contains_key(name));
+                (if is_field { escape_field_name(name) } else { name.clone() }, typed)
+            };
+            Box::new(Map::new(fields.iter().map(entry)))
+        }
+        Value::Array(elements) => match items(schema) {
+            Some(schema) => Box::new(List::new(elements.iter().map(|element| convert(element, schema)))),
+            None => value::from_json(value),
+        },
+        Value::String(text) => {
+            convert_formatted_string(text, schema.format.as_deref()).unwrap_or_else(|| value::text(text.as_str()))
+        }
+        Value::Number(amount) if schema.type_.as_deref() == Some("number") => {
+            Box::new(CelDouble::from(amount.as_f64().unwrap_or_default()))
+        }
+        other => value::from_json(other),
+    }
+}
+
+fn escape_field_name(name: &str) -> String {
+    if RESERVED.contains(&name) {
+        return format!("__{name}__");
+    }
+    let dunder = name.replace("__", "__underscores__");
+    dunder.replace('.', "__dot__").replace('-', "__dash__").replace('/', "__slash__")
+}
+
+/// `None` if the value stays a string.
+fn convert_formatted_string(text: &str, format: Option<&str>) -> Option<Any> {
+    let (function, text) = match format? {
+        "date-time" => ("timestamp(text)", text.to_owned()),
+        "date" => ("timestamp(text)", format!("{text}T00:00:00Z")),
+        "duration" => ("duration(text)", text.to_owned()),
+        "byte" => return BASE64_STANDARD.decode(text).ok().map(|bytes| Box::new(CelBytes::from(bytes)) as Any),
+        _ => return None,
+    };
+    let program = ENVIRONMENT.compile(function).ok()?;
+    let context = build_context(&Scope::default().with("text", &Value::from(text)), Arc::clone(&ENVIRONMENT)).ok()?;
+    Some(Computed::resolve_val(program.expression(), &context).ok()?.clone_as_boxed())
+}

@@ -1,0 +1,83 @@
+//! Signing and verification of JSON Web Tokens.
+//!
+//! Source: RFC 7515, RFC 7519. **Simplified:** the signature is an HMAC with SHA-256 (`HS256`) under a key that comes from the
+//! seed, so that the same run issues the same tokens; a real server signs with an RSA or elliptic-curve key.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+
+/// The issuer of legacy service account tokens, which are stored in Secrets.
+pub const LEGACY_ISSUER: &str = "kubernetes/serviceaccount";
+/// The claim names of a legacy token. Source: `pkg/serviceaccount/legacy.go`.
+pub const LEGACY_CLAIMS: [&str; 4] = [
+    "kubernetes.io/serviceaccount/namespace",
+    "kubernetes.io/serviceaccount/secret.name",
+    "kubernetes.io/serviceaccount/service-account.name",
+    "kubernetes.io/serviceaccount/service-account.uid",
+];
+
+const SHA256_BLOCK_BYTES: usize = 64;
+
+/// An HMAC signing key.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Key(Vec<u8>);
+
+impl Key {
+    #[must_use]
+    pub fn new(bytes: &[u8]) -> Self {
+        Self(bytes.to_vec())
+    }
+
+    /// Returns a signed token that carries `claims`.
+    #[must_use]
+    pub fn sign(&self, claims: &Value) -> String {
+        let part = |value: &Value| URL_SAFE_NO_PAD.encode(value.to_string());
+        let text = format!("{}.{}", part(&json!({"alg": "HS256", "typ": "JWT"})), part(claims));
+        format!("{text}.{}", URL_SAFE_NO_PAD.encode(self.hmac(text.as_bytes())))
+    }
+
+    /// Returns the claims if the signature is valid.
+    #[must_use]
+    pub fn verify(&self, token: &str) -> Option<Value> {
+        let (text, signature) = token.rsplit_once('.')?;
+        let signature = URL_SAFE_NO_PAD.decode(signature).ok()?;
+        if signature != self.hmac(text.as_bytes()) {
+            return None;
+        }
+        let claims = URL_SAFE_NO_PAD.decode(text.split_once('.')?.1).ok()?;
+        serde_json::from_slice(&claims).ok()
+    }
+
+    /// RFC 2104.
+    fn hmac(&self, text: &[u8]) -> Vec<u8> {
+        let mut key = if self.0.len() > SHA256_BLOCK_BYTES { Sha256::digest(&self.0).to_vec() } else { self.0.clone() };
+        key.resize(SHA256_BLOCK_BYTES, 0);
+        let padded = |byte: u8| key.iter().map(|one| one ^ byte).collect::<Vec<u8>>();
+        let inner = Sha256::new().chain_update(padded(0x36)).chain_update(text).finalize();
+        Sha256::new().chain_update(padded(0x5c)).chain_update(inner).finalize().to_vec()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_signature_is_that_of_the_rfc() {
+        // RFC 4231, test case 2.
+        let hex: String =
+            Key::new(b"Jefe").hmac(b"what do ya want for nothing?").iter().map(|b| format!("{b:02x}")).collect();
+        assert_eq!(hex, "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
+    }
+
+    #[test]
+    fn only_what_was_signed_is_recognised() {
+        let key = Key::new(b"key");
+        let token = key.sign(&json!({"sub": "a"}));
+        assert_eq!(key.verify(&token), Some(json!({"sub": "a"})));
+        assert_eq!(Key::new(b"other").verify(&token), None);
+        assert_eq!(key.verify(&token.replace('.', "x.")), None);
+    }
+}

@@ -1,0 +1,42 @@
+//! The name servers outside the cluster.
+//!
+//! They know only the names that a scenario defines. Other names give SERVFAIL, or NXDOMAIN if they cannot exist in the public
+//! DNS.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+
+use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
+
+/// Source: RFC 6761, RFC 6762, and ICANN for `internal`.
+const RESERVED_TLDS: &[&str] = &["invalid", "test", "example", "localhost", "local", "internal", "lan", "corp", "home"];
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ExternalDns {
+    servers: BTreeMap<IpAddr, BTreeMap<String, IpAddr>>,
+}
+
+impl ExternalDns {
+    /// Adds records to a server, creating it if needed.
+    pub fn add(&mut self, server: IpAddr, names: &BTreeMap<String, IpAddr>) {
+        let names = names.iter().map(|(name, ip)| (name.trim_end_matches('.').to_ascii_lowercase(), *ip));
+        self.servers.entry(server).or_default().extend(names);
+    }
+
+    /// `None` if there is no server at that address.
+    #[must_use]
+    pub fn resolve(&self, server: IpAddr, name: &str, record: RecordType) -> Option<DnsOutcome> {
+        let known = self.servers.get(&server)?;
+        Some(match known.get(name) {
+            Some(ip) if record == RecordType::A => {
+                DnsOutcome::Records(vec![DnsRecord { name: name.to_owned(), data: DnsData::Address(*ip) }])
+            }
+            Some(_) => DnsOutcome::Records(Vec::new()),
+            None => {
+                let tld = name.rsplit('.').next().unwrap_or_default();
+                let is_reserved = !name.contains('.') || RESERVED_TLDS.contains(&tld);
+                if is_reserved { DnsOutcome::NoSuchName(Vec::new()) } else { DnsOutcome::ServerFailure }
+            }
+        })
+    }
+}

@@ -1,0 +1,56 @@
+//! A history of endpoints removed from Services, used to show which nodes still sent requests to a terminating Pod.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::net::IpAddr;
+use std::sync::Arc;
+
+use super::endpoint::{Endpoints, SliceChange};
+use super::service_table::ServiceName;
+use podlab_engine::{SimDuration, SimTime};
+
+const HISTORY_MAX: usize = 256;
+
+/// An endpoint that no longer receives new connections.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RemovedEndpoint {
+    pub service: ServiceName,
+    pub pod: Arc<str>,
+    /// When the EndpointSlice changed; each node programs the change later.
+    pub at: SimTime,
+    /// The rule sync time, on top of the node's own lag.
+    pub sync: SimDuration,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct RemovedEndpoints(Arc<VecDeque<RemovedEndpoint>>);
+
+impl RemovedEndpoints {
+    /// Records the endpoints that were ready in the changed slice and are no longer ready in any slice of the Service.
+    pub(super) fn record(&mut self, change: &SliceChange, all: &Endpoints, (at, sync): (SimTime, SimDuration)) {
+        let ready = change.after.iter().filter(|endpoint| endpoint.is_ready);
+        let ready: BTreeSet<IpAddr> = ready.map(|one| one.ip).collect();
+        let removed = change.before.iter().filter(|endpoint| endpoint.is_ready && !ready.contains(&endpoint.ip));
+        // An unlisted endpoint may have moved to another slice; search the others only in that case.
+        let has_moved = |ip: IpAddr| {
+            let is_listed = change.after.iter().any(|one| one.ip == ip);
+            !is_listed && all.iter().any(|one| one.is_ready && one.ip == ip)
+        };
+        for removed in removed.filter(|removed| !has_moved(removed.ip)) {
+            let history = Arc::make_mut(&mut self.0);
+            if history.len() == HISTORY_MAX {
+                history.pop_front();
+            }
+            history.push_back(RemovedEndpoint {
+                service: change.service.clone(),
+                pod: Arc::clone(&removed.pod),
+                at,
+                sync,
+            });
+        }
+    }
+
+    /// Oldest first.
+    pub(super) fn iter(&self) -> impl Iterator<Item = &RemovedEndpoint> {
+        self.0.iter()
+    }
+}

@@ -1,0 +1,35 @@
+//! `fsGroup`: gives the Pod's group ownership of a volume, with read and, unless it is read-only, write access.
+//!
+//! Models `pkg/volume/volume_linux.go`, `SetVolumeOwnership`.
+
+use podlab_machine::fs::Directory;
+use podlab_machine::{Machine, VolumeHandle, VolumeRequest};
+
+/// Mode bits to add. Directories also get execute and setgid, so that new files inherit the group.
+const READ_WRITE: u16 = 0o660;
+const READ_ONLY: u16 = 0o440;
+const DIRECTORY_BITS: u16 = 0o2110;
+
+fn group_of(request: &VolumeRequest<'_>) -> Option<u32> {
+    let context = request.pod.spec.security_context.as_ref()?;
+    u32::try_from(context.fs_group?).ok()
+}
+
+/// Applies the Pod's `fsGroup`, if any, recursively.
+pub fn apply(request: &VolumeRequest<'_>, directory: &mut Directory, is_read_only: bool) {
+    let Some(group) = group_of(request) else { return };
+    let file_bits = if is_read_only { READ_ONLY } else { READ_WRITE };
+    directory.update_meta_recursively(&mut |meta, is_directory| {
+        meta.group = group;
+        meta.mode |= file_bits | if is_directory { DIRECTORY_BITS } else { 0 };
+    });
+}
+
+/// Like `apply`, for a volume that is already on the machine.
+pub fn apply_to_volume(request: &VolumeRequest<'_>, handle: &VolumeHandle, machine: &mut Machine) {
+    if let Some(volume) = machine.volume(handle).filter(|_| group_of(request).is_some()) {
+        let mut contents = volume.directory.clone();
+        apply(request, &mut contents, false);
+        machine.update_volume(handle, contents);
+    }
+}

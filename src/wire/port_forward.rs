@@ -1,0 +1,192 @@
+//! Port forwarding from local connections to a Pod. kubectl opens any number of connections, each a pair of SPDY streams in a
+//! WebSocket; client libraries open one per port, as a pair of channels.
+//!
+//! Each connection is dialled into the sandbox immediately, as the runtime does. It must carry HTTP/1.1, the protocol of the
+//! simulated programs. Source: `kubelet/pkg/cri/streaming/portforward/{httpstream,websocket}.go`.
+
+use std::collections::BTreeMap;
+
+use axum::extract::ws::{Message, WebSocket};
+
+use podlab_cluster::streams::{ForwardOutcome, HttpResponse};
+use podlab_cluster::{ForwardedRequest, Input};
+use podlab_session::CallAnswer;
+
+use super::framing::{ClientEvent, Framing};
+use super::http1::{self, Parsed};
+use super::session_channel::Call;
+
+/// Concurrent connections per port-forward; a podlab limit.
+const CONNECTIONS_MAX: usize = 256;
+
+/// One port-forward of a client.
+struct Tunnel {
+    call: Call,
+    framing: Framing,
+    /// Keyed by data stream ID.
+    connections: BTreeMap<u32, Connection>,
+    /// Messages to be sent.
+    out: Vec<Vec<u8>>,
+}
+
+/// One forwarded TCP connection.
+struct Connection {
+    error_stream: u32,
+    port: u16,
+    input: Vec<u8>,
+    state: State,
+    /// The client will send no more.
+    is_ended: bool,
+}
+
+enum State {
+    Connecting,
+    Idle,
+    /// `is_head`: the response has no body. `closes`: the connection closes after it.
+    AwaitingResponse {
+        is_head: bool,
+        closes: bool,
+    },
+}
+
+/// Runs a port-forward until the client disconnects or, with channel framing, all connections are closed.
+pub async fn relay(mut socket: WebSocket, call: Call, framing: Framing) {
+    let mut tunnel = Tunnel { call, framing, connections: BTreeMap::new(), out: Vec::new() };
+    tunnel.start();
+    loop {
+        for message in std::mem::take(&mut tunnel.out) {
+            if socket.send(Message::Binary(message.into())).await.is_err() {
+                return;
+            }
+        }
+        if tunnel.framing.ends_with_its_connections() && tunnel.connections.is_empty() {
+            break;
+        }
+        let keep_open = tokio::select! {
+            reply = tunnel.call.next() => match reply.map(|reply| reply.response) {
+                Some(CallAnswer::Forwarded { connection, outcome }) => {
+                    tunnel.on_forwarded(connection, outcome);
+                    true
+                }
+                Some(CallAnswer::Outcome(Err(_))) | None => false,
+                Some(_) => true,
+            },
+            message = socket.recv() => match message {
+                Some(Ok(Message::Binary(bytes))) => tunnel.on_message(&bytes),
+                Some(Ok(Message::Close(_)) | Err(_)) | None => return,
+                Some(Ok(_)) => true,
+            },
+        };
+        if !keep_open {
+            break;
+        }
+    }
+    // The client may be gone already.
+    drop(socket.send(Message::Close(None)).await);
+}
+
+impl Tunnel {
+    /// Opens connections to the ports named in the upgrade request.
+    fn start(&mut self) {
+        let opened = self.framing.handshake(&mut self.out);
+        for event in opened {
+            self.on_event(event);
+        }
+    }
+
+    /// Returns `false` on a protocol error.
+    fn on_message(&mut self, bytes: &[u8]) -> bool {
+        let Ok(events) = self.framing.decode(bytes, &mut self.out) else { return false };
+        events.into_iter().for_each(|event| self.on_event(event));
+        true
+    }
+
+    fn on_event(&mut self, event: ClientEvent) {
+        match event {
+            ClientEvent::Opened { stream, error_stream, port, is_ended } => {
+                self.open(stream, error_stream, port, is_ended)
+            }
+            ClientEvent::Data { stream, bytes, is_ended } => self.on_data(stream, &bytes, is_ended),
+            ClientEvent::Reset(stream) => drop(self.connections.remove(&stream)),
+        }
+    }
+
+    fn open(&mut self, stream: u32, error_stream: u32, port: u16, is_ended: bool) {
+        let connection = Connection { error_stream, port, input: Vec::new(), state: State::Connecting, is_ended };
+        self.connections.insert(stream, connection);
+        if self.connections.len() > CONNECTIONS_MAX {
+            return self.close(stream, "too many connections over one port-forward");
+        }
+        self.submit(stream, port, None);
+    }
+
+    fn submit(&self, connection: u32, port: u16, request: Option<ForwardedRequest>) {
+        let input = Input::Forward { call: self.call.id(), connection, port, request };
+        self.call.sender().act(move |session| session.submit(input));
+    }
+
+    fn on_data(&mut self, stream: u32, bytes: &[u8], is_ended: bool) {
+        let Some(connection) = self.connections.get_mut(&stream) else { return };
+        connection.input.extend_from_slice(bytes);
+        connection.is_ended |= is_ended;
+        self.send_next_request(stream);
+    }
+
+    /// Does nothing unless a complete request is buffered and none is in flight.
+    fn send_next_request(&mut self, stream: u32) {
+        let Some(connection) = self.connections.get_mut(&stream) else { return };
+        if !matches!(connection.state, State::Idle) {
+            return;
+        }
+        let port = connection.port;
+        match http1::parse(&connection.input) {
+            Parsed::Request { request, length, closes } => {
+                connection.input.drain(..length);
+                connection.state = State::AwaitingResponse { is_head: request.method == "HEAD", closes };
+                self.submit(stream, port, Some(request));
+            }
+            Parsed::Incomplete if connection.is_ended => self.close(stream, ""),
+            Parsed::Incomplete => {}
+            Parsed::NotHttp => {
+                let text = format!(
+                    "podlab: what was sent to port {port} is not HTTP/1.1; other protocols are not modelled over port-forward"
+                );
+                self.close(stream, &text);
+            }
+        }
+    }
+
+    fn on_forwarded(&mut self, stream: u32, outcome: ForwardOutcome) {
+        let Some(connection) = self.connections.get_mut(&stream) else { return };
+        match outcome {
+            ForwardOutcome::Connected => {
+                connection.state = State::Idle;
+                self.send_next_request(stream);
+            }
+            ForwardOutcome::Response(response) => {
+                let State::AwaitingResponse { is_head, closes } = connection.state else { return };
+                connection.state = State::Idle;
+                self.write_response(stream, &response, is_head, closes);
+            }
+            ForwardOutcome::Refused(text) => self.close(stream, &text),
+            ForwardOutcome::Closed => self.close(stream, ""),
+        }
+    }
+
+    fn write_response(&mut self, stream: u32, response: &HttpResponse, is_head: bool, closes: bool) {
+        let bytes = http1::write(response, is_head, closes);
+        self.framing.encode(stream, &bytes, false, &mut self.out);
+        if closes {
+            self.close(stream, "");
+        } else {
+            self.send_next_request(stream);
+        }
+    }
+
+    /// Closes a connection; a non-empty `error` goes to its error stream.
+    fn close(&mut self, stream: u32, error: &str) {
+        let Some(connection) = self.connections.remove(&stream) else { return };
+        self.framing.encode(connection.error_stream, error.as_bytes(), true, &mut self.out);
+        self.framing.encode(stream, b"", true, &mut self.out);
+    }
+}
