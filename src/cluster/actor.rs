@@ -4,6 +4,8 @@ use podlab_apiserver::Caller;
 use podlab_client::{Ctx, EffectBuffer, Identity};
 use podlab_engine::{CauseId, SimTime, Stream, Trace};
 
+use crate::index::{AddonIndex, ControlPlaneIndex, MetricsServerIndex, NodeIndex, TypedIndex};
+
 /// Index of an actor; also its [`Caller`] number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ActorId(pub u32);
@@ -15,15 +17,25 @@ impl ActorId {
     }
 }
 
+impl TypedIndex for ActorId {
+    fn from_usize(position: usize) -> Self {
+        Self(u32::try_from(position).unwrap_or(u32::MAX))
+    }
+
+    fn to_usize(self) -> usize {
+        self.0 as usize
+    }
+}
+
 /// What kind of process is behind an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
-    /// kube-scheduler, by control plane node index.
-    Scheduler(usize),
-    /// kube-controller-manager, by control plane node index.
-    ControllerManager(usize),
-    /// A kubelet, by node index.
-    Kubelet(usize),
+    /// kube-scheduler.
+    Scheduler(ControlPlaneIndex),
+    /// kube-controller-manager.
+    ControllerManager(ControlPlaneIndex),
+    /// A kubelet.
+    Kubelet(NodeIndex),
     /// The informers of kube-proxy and DNS, shared by all nodes.
     Network,
     /// The post-start hook that creates the initial objects.
@@ -31,10 +43,10 @@ pub enum Role {
     Provisioner,
     /// The APIService availability controller, a part of kube-apiserver.
     ApiServices,
-    /// A metrics server, by index.
-    MetricsServer(usize),
-    /// A load-balancer controller, ingress controller or DNS server, by index.
-    NetworkAddon(usize),
+    /// A metrics server.
+    MetricsServer(MetricsServerIndex),
+    /// A load-balancer controller, ingress controller or DNS server.
+    NetworkAddon(AddonIndex),
     /// The network plugin's NetworkPolicy agent, shared by all nodes.
     PolicyAgent,
     /// A kubectl process, by invocation number.
@@ -56,7 +68,7 @@ pub struct Actor {
     /// Incremented on every stop, so that messages for an earlier incarnation are dropped.
     pub incarnation: u32,
     /// The API server it is connected to.
-    pub server: Option<usize>,
+    pub server: Option<ControlPlaneIndex>,
     /// Exits since the last stable run; determines the restart back-off.
     pub crashes: u32,
     /// Time of the latest start.
@@ -65,7 +77,7 @@ pub struct Actor {
 
 impl Actor {
     /// The context passed to the component's handlers.
-    pub(super) fn context<'a>(&'a mut self, now: SimTime, cause: CauseId, trace: &'a mut Trace) -> Ctx<'a> {
+    pub(crate) fn context<'a>(&'a mut self, now: SimTime, cause: CauseId, trace: &'a mut Trace) -> Ctx<'a> {
         Ctx { now, cause, random: &mut self.random, trace, identity: &self.identity, desk: &mut self.effects }
     }
 }

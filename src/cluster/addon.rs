@@ -72,7 +72,7 @@ impl Addon {
 }
 
 /// Parses a bundled manifest, skipping invalid documents.
-pub(super) fn parse_manifest(manifest: &str) -> Vec<Object> {
+pub(crate) fn parse_manifest(manifest: &str) -> Vec<Object> {
     let documents = yaml::read("addon.yaml", manifest).unwrap_or_default();
     let object = |document: yaml::Document| {
         let text = |field: &str| document.value.get(field).and_then(serde_json::Value::as_str).unwrap_or_default();

@@ -1,6 +1,6 @@
 //! Cluster boot: builds the machines and processes of a spec and schedules their start.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
@@ -13,28 +13,26 @@ use podlab_etcd::{Member, MemberId, QUOTA_DEFAULT, Settings, Store};
 use podlab_kubelet::{Kubelet, KubeletConfig, NodeNetwork};
 use podlab_machine::{Catalogue, Machine};
 use podlab_model::jwt::Key;
-use podlab_monitoring::ApiServices;
-use podlab_network::Network;
 use podlab_scheduler::Scheduler;
 use podlab_storage::attach_detach::AttachDetach;
-use podlab_storage::{Provisioner, VolumeBackend};
 
-use super::actor::{Actor, ActorId, Role};
-use super::balancer::Balancer;
-use super::bootstrap::Bootstrap;
-use super::control_plane_node::ControlPlaneNode;
-use super::dns::BuiltInDns;
-use super::etcd_link::EffectBuffers;
-use super::external::ExternalClients;
-use super::fabric::Fabric;
-use super::hardware::{control_plane_address, control_plane_pool, kubelet_config, machine_config, worker_address};
-use super::network_addons::NetworkAddons;
-use super::node::ClusterNode;
-use super::plugins;
-use super::signal::Signal;
-use super::spec::{ClusterSpec, NodePool, SpecError};
-use super::state::Cluster;
-use super::static_pods;
+use crate::actor::{Actor, ActorId, Role};
+use crate::control_plane::node::ControlPlaneNode;
+use crate::control_plane::{ControlPlane, static_pods};
+use crate::external::ExternalClients;
+use crate::index::{ControlPlaneIndex, IndexVec, NodeIndex};
+use crate::kubectl::Kubectl;
+use crate::monitoring::Monitoring;
+use crate::networking::Networking;
+use crate::nodes::Nodes;
+use crate::nodes::hardware::{
+    control_plane_address, control_plane_pool, kubelet_config, machine_config, worker_address,
+};
+use crate::nodes::node::ClusterNode;
+use crate::signal::Signal;
+use crate::spec::{ClusterSpec, NodePool, SpecError};
+use crate::state::Cluster;
+use crate::storage::Storage;
 
 /// When the hooks of kube-apiserver run after its start, and when the other components come up.
 const HOOKS_DELAY: SimDuration = SimDuration::from_millis(5);
@@ -52,48 +50,19 @@ impl Cluster {
         recording: Recording,
     ) -> Result<Self, SpecError> {
         spec.check()?;
-        let delays = spec.delays;
-        let placeholder = ActorId(0);
         let mut cluster = Self {
             now: spec.start_time(),
             agenda: Agenda::new(),
             seed,
             trace: Trace::new(recording),
-            control_plane_nodes: Vec::new(),
-            nodes: Vec::new(),
-            node_by_name: BTreeMap::new(),
-            actors: Vec::new(),
-            balancer: Balancer::new(spec.control_planes as usize),
-            effect_buffers: EffectBuffers::default(),
-            network: (placeholder, Network::new(SimDuration::from_micros(delays.proxy), spec.kube_proxy.clone())),
-            provisioner: (placeholder, Provisioner::new()),
-            bootstrap: Bootstrap::new(
-                (0..spec.control_planes as usize).map(control_plane_address).collect(),
-                spec.network
-                    .iter()
-                    .filter_map(|network| network.plugin)
-                    .flat_map(plugins::objects)
-                    .chain(spec.addons.iter().flat_map(|addon| addon.objects(&spec.dns.domain)))
-                    .collect(),
-            ),
-            api_services: ApiServices::default(),
-            metrics_servers: Vec::new(),
-            heapsters: Vec::new(),
-            prometheuses: Vec::new(),
-            pages: Vec::new(),
-            volumes: VolumeBackend::default(),
-            loads: Vec::new(),
-            fabric: Fabric::new(&spec),
-            network_addons: NetworkAddons::default(),
-            dns: BuiltInDns::new(&spec, &KubeletConfig::new("", worker_address(0)).host_dns),
-            traffic_random: seed.stream("traffic"),
-            partitioned: BTreeSet::new(),
-            open_requests: BTreeMap::new(),
-            namespace: "default".into(),
-            invocations: BTreeMap::new(),
-            written_files: Vec::new(),
+            actors: IndexVec::default(),
+            control_plane: ControlPlane::new(&spec),
+            nodes: Nodes::default(),
+            networking: Networking::new(&spec, seed),
+            monitoring: Monitoring::default(),
+            storage: Storage::new(),
+            kubectl: Kubectl::new(),
             external: ExternalClients::default(),
-            etcdctl_requests: super::etcdctl::EtcdctlRequests::default(),
             steps: 0,
             spec: Arc::new(spec),
         };
@@ -106,15 +75,8 @@ impl Cluster {
             "system:apiserver",
             &["system:masters"],
         );
-        cluster.network.0 = cluster.add_actor(
-            Role::Network,
-            "kube-proxy",
-            "kube-proxy",
-            "",
-            "system:kube-proxy",
-            &["system:node-proxier"],
-        );
-        cluster.provisioner.0 = cluster.add_actor(
+        cluster.add_actor(Role::Network, "kube-proxy", "kube-proxy", "", "system:kube-proxy", &["system:node-proxier"]);
+        cluster.add_actor(
             Role::Provisioner,
             "podlab-disk provisioner",
             "podlab-disk",
@@ -135,9 +97,13 @@ impl Cluster {
         let settings = Settings { fsync: SimDuration::from_micros(self.spec.delays.disk), ..Settings::default() };
         let key = signing_key(self.seed);
         for (index, name) in names.iter().enumerate() {
-            let scheduler = self.add_leader_elected_actor(Role::Scheduler(index), "kube-scheduler", name);
-            let manager =
-                self.add_leader_elected_actor(Role::ControllerManager(index), "kube-controller-manager", name);
+            let scheduler =
+                self.add_leader_elected_actor(Role::Scheduler(ControlPlaneIndex(index)), "kube-scheduler", name);
+            let manager = self.add_leader_elected_actor(
+                Role::ControllerManager(ControlPlaneIndex(index)),
+                "kube-controller-manager",
+                name,
+            );
             let random = self.seed.stream(&format!("kube-apiserver {name}"));
             let server = ApiServer::new(name.as_str(), random);
             let server = server.with_modes(&self.spec.authorization).with_signing_key(key.as_bytes());
@@ -145,7 +111,7 @@ impl Cluster {
             let mut etcd = Member::bootstrap(ids[index], &ids, Store::new(), settings, self.seed);
             // The spec has been validated.
             etcd.set_quota(self.spec.etcd_quota_bytes().unwrap_or(QUOTA_DEFAULT));
-            self.control_plane_nodes.push(ControlPlaneNode {
+            self.control_plane.nodes.push(ControlPlaneNode {
                 name: name.as_str().into(),
                 etcd,
                 server,
@@ -166,7 +132,7 @@ impl Cluster {
         self.add_actor(role, &actor, program, host, &format!("system:{program}"), &[])
     }
 
-    pub(super) fn add_actor(
+    pub(crate) fn add_actor(
         &mut self,
         role: Role,
         actor: &str,
@@ -175,7 +141,7 @@ impl Cluster {
         user: &str,
         groups: &[&str],
     ) -> ActorId {
-        let id = ActorId(u32::try_from(self.actors.len()).unwrap_or(u32::MAX));
+        let id = self.actors.next_index();
         let groups = groups.iter().chain(&["system:authenticated"]).map(|group| Arc::from(*group)).collect();
         let user = Arc::new(User { name: user.into(), groups, ..User::default() });
         let identity = Identity { actor: actor.into(), user, agent: agent.into(), host: host.into() };
@@ -195,10 +161,10 @@ impl Cluster {
     }
 
     /// Adds the actor of a kubectl invocation.
-    pub(super) fn add_kubectl(&mut self, invocation: u64, actor: &str) -> ActorId {
+    pub(crate) fn add_kubectl(&mut self, invocation: u64, actor: &str) -> ActorId {
         let id =
             self.add_actor(Role::Kubectl(invocation), actor, "kubectl", "", "kubernetes-admin", &["system:masters"]);
-        self.actors[id.0 as usize].is_up = true;
+        self.actors[id].is_up = true;
         id
     }
 
@@ -208,7 +174,7 @@ impl Cluster {
             for (index, name) in spec.control_plane_names().enumerate() {
                 let pool = control_plane_pool();
                 let manifests = static_pods::manifests();
-                self.add_node(&name, control_plane_address(index), &pool, &manifests, catalogue);
+                self.add_node(&name, control_plane_address(ControlPlaneIndex(index)), &pool, &manifests, catalogue);
             }
         }
         let mut number = 0;
@@ -229,7 +195,7 @@ impl Cluster {
         catalogue: &Arc<Catalogue>,
     ) {
         let groups = ["system:nodes"];
-        let index = self.nodes.len();
+        let index = self.nodes.next_index();
         let actor = self.add_actor(
             Role::Kubelet(index),
             &format!("kubelet {name}"),
@@ -264,33 +230,32 @@ impl Cluster {
             sockets: BTreeMap::new(),
             streams: BTreeMap::new(),
         };
-        self.node_by_name.insert(name.into(), index);
-        self.nodes.push(Arc::new(node));
+        self.nodes.push(node);
     }
 
     fn start_everything(&mut self) {
-        for control_plane in 0..self.control_plane_nodes.len() {
+        for control_plane in self.control_plane.nodes.indices() {
             self.boot_etcd(control_plane);
         }
-        for control_plane in 0..self.control_plane_nodes.len() {
+        for control_plane in self.control_plane.nodes.indices() {
             self.boot_server(control_plane);
         }
-        for index in 0..self.actors.len() {
+        for index in self.actors.indices() {
             // Stagger the starts, as machines are powered on one after another.
             let actor = &self.actors[index];
             // kube-apiserver's post-start hooks run before any client connects.
             let delay = if actor.role == Role::Bootstrap { HOOKS_DELAY } else { START_DELAY };
-            let after = delay + SimDuration::from_micros(137 * index as u64);
+            let after = delay + SimDuration::from_micros(137 * u64::from(index.0));
             let signal = Signal::Start { actor: actor.id, incarnation: actor.incarnation };
             self.schedule_after(after, signal);
         }
-        self.schedule_after(super::balancer::CHECK_PERIOD, Signal::BalancerCheck);
+        self.schedule_after(crate::control_plane::balancer::CHECK_PERIOD, Signal::BalancerCheck);
     }
 
     /// Starts a process with fresh in-memory state.
-    pub(super) fn on_start(&mut self, id: ActorId, incarnation: u32) {
+    pub(crate) fn on_start(&mut self, id: ActorId, incarnation: u32) {
         let now = self.now;
-        let actor = &mut self.actors[id.0 as usize];
+        let actor = &mut self.actors[id];
         if actor.is_up || actor.incarnation != incarnation {
             return;
         }
@@ -299,16 +264,16 @@ impl Cluster {
         if !host_is_on(self, &host) {
             return;
         }
-        let actor = &mut self.actors[id.0 as usize];
+        let actor = &mut self.actors[id];
         actor.is_up = true;
         actor.started_at = now;
         if incarnation > 0 {
             match role {
                 Role::Scheduler(control_plane) => {
-                    self.control_plane_nodes[control_plane].scheduler.1 = new_scheduler(&self.spec)
+                    self.control_plane[control_plane].scheduler.1 = new_scheduler(&self.spec)
                 }
                 Role::ControllerManager(control_plane) => {
-                    self.control_plane_nodes[control_plane].manager.1 = new_manager(&self.spec, self.seed);
+                    self.control_plane[control_plane].manager.1 = new_manager(&self.spec, self.seed);
                 }
                 _ => {}
             }
@@ -317,11 +282,11 @@ impl Cluster {
     }
 
     /// Starts a fresh kubelet, which recovers the running containers from its machine.
-    pub(super) fn boot_kubelet(&mut self, node_index: usize) {
+    pub(crate) fn boot_kubelet(&mut self, node_index: NodeIndex) {
         let config = Arc::clone(&self.nodes[node_index].config);
-        self.node_mut(node_index).kubelet = Kubelet::new(config);
+        self.nodes[node_index].kubelet = Kubelet::new(config);
         let id = self.nodes[node_index].actor;
-        let incarnation = self.actors[id.0 as usize].incarnation;
+        let incarnation = self.actors[id].incarnation;
         self.on_start(id, incarnation);
     }
 }

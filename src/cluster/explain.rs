@@ -10,33 +10,35 @@ use podlab_model::apps::ReplicaSet;
 use podlab_model::{Kind, Meta, ObjectKey, Pod};
 use podlab_scheduler::{AttemptOutcome, Counterfactual, Decision, PreemptionInfo, Scheduler};
 
-use super::state::Cluster;
+use crate::state::Cluster;
 
 impl Cluster {
     /// The scheduler that leads, or else the first one.
     #[must_use]
     pub fn leading_scheduler(&self) -> Option<&Scheduler> {
         let leader = self
-            .control_plane_nodes
+            .control_plane
+            .nodes
             .iter()
             .find(|control_plane| control_plane.is_on && control_plane.scheduler.1.leads());
-        leader.or(self.control_plane_nodes.first()).map(|control_plane| &control_plane.scheduler.1)
+        leader.or(self.control_plane.nodes.first()).map(|control_plane| &control_plane.scheduler.1)
     }
 
     /// The controller manager that leads, or else the first one.
     #[must_use]
     pub fn leading_manager(&self) -> Option<&ControllerManager> {
         let leader = self
-            .control_plane_nodes
+            .control_plane
+            .nodes
             .iter()
             .find(|control_plane| control_plane.is_on && control_plane.manager.1.leads());
-        leader.or(self.control_plane_nodes.first()).map(|control_plane| &control_plane.manager.1)
+        leader.or(self.control_plane.nodes.first()).map(|control_plane| &control_plane.manager.1)
     }
 
     /// The scheduler's recent decision about a Pod.
     #[must_use]
     pub fn decision(&self, namespace: &str, name: &str) -> Option<&Decision> {
-        self.control_plane_nodes.iter().find_map(|control_plane| control_plane.scheduler.1.decision(namespace, name))
+        self.control_plane.nodes.iter().find_map(|control_plane| control_plane.scheduler.1.decision(namespace, name))
     }
 
     /// Changes that would make a pending Pod schedulable, found by running the filters again.
@@ -50,7 +52,7 @@ impl Cluster {
     #[must_use]
     pub fn recent_preemption(&self, pod: &ObjectKey) -> Option<(String, Arc<PreemptionInfo>)> {
         let name = pod.namespaced_name();
-        for control_plane in &self.control_plane_nodes {
+        for control_plane in self.control_plane.nodes.iter() {
             for (namespace, preemptor, decision) in control_plane.scheduler.1.decisions().iter() {
                 let preemptor = format!("{namespace}/{preemptor}");
                 let latest = decision.attempts().rev().find_map(|attempt| match &attempt.outcome {

@@ -3,59 +3,42 @@
 //! [`Cluster`] is a value: a checkpoint is a clone. [`Cluster::step`] handles exactly one scheduled signal, and every signal
 //! carries its cause. Kubernetes logic belongs in the components, not here.
 //!
-//! Reading order: [`spec`], [`state`], [`signal`], [`boot`], `hardware`, [`bootstrap`], [`step`], [`transport`], [`etcd_link`],
-//! [`node_link`], `connection_path`, `fabric`, `dns`, `network_addons`, `reverse_proxy`, `anonymous`, [`traffic`],
-//! `load_clients`, [`trace`], `webhooks`, [`invocations`], [`external`], [`fault`], [`fault_injection`], [`view`], [`explain`].
+//! Reading order:
+//! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`], [`input`], [`boot`], [`step`].
+//! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`, `storage`, [`kubectl`],
+//!    [`external`]. An `impl Cluster` in a part's module connects that part to the others.
+//! 3. Operations on the whole cluster: [`fault`], [`view`], [`explain`], [`trace`].
 
 pub mod actor;
 mod addon;
-mod aggregation;
-mod anonymous;
-pub mod balancer;
 pub mod boot;
-pub mod bootstrap;
-mod connection_path;
-pub mod control_plane_node;
-mod dns;
-pub mod etcd_link;
-mod etcdctl;
+mod control_plane;
 pub mod explain;
 pub mod external;
-mod fabric;
 pub mod fault;
-pub mod fault_injection;
-mod hardware;
-mod heapster;
+pub mod index;
 pub mod input;
-pub mod invocations;
-mod load_clients;
-mod network_addons;
-pub mod node;
-pub mod node_link;
-mod ping;
-mod plugins;
-mod prometheus;
-mod reverse_proxy;
+pub mod kubectl;
+mod monitoring;
+mod networking;
+mod nodes;
 pub mod signal;
 pub mod spec;
 pub mod state;
-mod static_pods;
 pub mod step;
-pub mod streams;
+mod storage;
 pub mod trace;
-pub mod traffic;
-pub mod transport;
 pub mod view;
-mod webhooks;
 
 pub use actor::{Actor, ActorId, Role};
 pub use addon::Addon;
-pub use control_plane_node::ControlPlaneNode;
-pub use dns::NameServerState;
-pub use fabric::MachineNetwork;
+pub use control_plane::node::ControlPlaneNode;
+pub use external::streams;
 pub use fault::{ComponentName, Fault, FaultError};
 pub use input::{ForwardedRequest, Input};
-pub use node::ClusterNode;
+pub use networking::dns::NameServerState;
+pub use networking::fabric::MachineNetwork;
+pub use nodes::node::ClusterNode;
 pub use spec::{ClusterSpec, Delays, DnsSpec, NetworkSpec, NodePool, SpecError};
 pub use state::Cluster;
 

@@ -1,38 +1,34 @@
-//! Signals: the scheduled events of the simulation. [`Cluster::step`](super::Cluster::step) has one arm per variant.
+//! Signals: the scheduled events of the simulation. [`Cluster::step`](crate::Cluster::step) has one arm per variant.
 
 use podlab_apiserver::{CallId, Inbound, Stored};
 use podlab_client::Incoming;
 use podlab_engine::CauseId;
 use podlab_etcd::{MemberId, Message};
 
-use super::actor::ActorId;
-use super::input::Input;
-use super::traffic::Hop;
+use crate::actor::ActorId;
+use crate::index::{ControlPlaneIndex, EtcdIndex, HeapsterIndex, NodeIndex, PrometheusIndex};
+use crate::input::Input;
+use crate::networking::traffic::Hop;
 
 #[derive(Clone, Debug)]
 pub enum Signal {
     /// An external input takes effect.
     Input(Box<Input>),
     /// A message between etcd members arrives.
-    EtcdMessage {
-        from: MemberId,
-        /// Index of the receiving control plane node.
-        to: usize,
-        message: Box<Message<Stored>>,
-    },
-    /// A timer of an etcd member may have run out.
-    EtcdWake(usize),
+    EtcdMessage { from: MemberId, to: EtcdIndex, message: Box<Message<Stored>> },
+    /// A timer of an etcd member may have expired.
+    EtcdWake(EtcdIndex),
     /// A request reaches an API server.
     Request {
-        server: usize,
+        server: ControlPlaneIndex,
         /// The server incarnation to which the client connected.
         incarnation: u32,
         inbound: Box<Inbound>,
     },
     /// A caller closes a watch.
-    Cancel { server: usize, actor: ActorId, call_id: CallId },
-    /// A timer of an API server may have run out.
-    ServerWake(usize),
+    Cancel { server: ControlPlaneIndex, actor: ActorId, call_id: CallId },
+    /// A timer of an API server may have expired.
+    ServerWake(ControlPlaneIndex),
     /// A response, watch event or timer reaches a component.
     Deliver {
         actor: ActorId,
@@ -48,7 +44,7 @@ pub enum Signal {
         incarnation: u32,
     },
     /// The machine of the node with this index has work due.
-    MachineWake(usize),
+    MachineWake(NodeIndex),
     /// A request between machines makes its next step.
     Hop(Box<Hop>),
     /// The API load balancer runs its health checks.
@@ -56,7 +52,7 @@ pub enum Signal {
     /// A load client sends its next request.
     Load(usize),
     /// A Heapster scrape is due.
-    Heapster(usize),
+    Heapster(HeapsterIndex),
     /// A Prometheus scrape is due.
-    Prometheus(usize),
+    Prometheus(PrometheusIndex),
 }

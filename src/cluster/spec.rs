@@ -14,7 +14,7 @@ use podlab_model::quantity::Quantity;
 use podlab_model::time;
 use podlab_network::{CLUSTER_DOMAIN, Plugin, ProxySpec};
 
-use super::addon::Addon;
+use crate::addon::Addon;
 
 /// The machines of a cluster and how it is set up.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -283,7 +283,7 @@ impl ClusterSpec {
             return Err(SpecError::TooManyNodes(total));
         }
         let mut seen: std::collections::BTreeSet<String> = self.control_plane_names().collect();
-        for pool in &self.nodes {
+        for pool in self.nodes.iter() {
             pool.check()?;
             for name in pool.names() {
                 if !seen.insert(name.clone()) {

@@ -2,10 +2,14 @@
 
 use podlab_client::{Component, Ctx, Incoming};
 use podlab_engine::{CauseId, SimTime};
+use podlab_kubectl::{Reply, Workspace};
+use podlab_kubelet::StreamInput;
 
-use super::actor::{ActorId, Role};
-use super::signal::Signal;
-use super::state::Cluster;
+use crate::actor::{ActorId, Role};
+use crate::input::Input;
+use crate::kubectl::to_workspace_files;
+use crate::signal::Signal;
+use crate::state::Cluster;
 
 impl Cluster {
     /// Handles the next signal; returns whether there was one.
@@ -16,9 +20,9 @@ impl Cluster {
         match signal {
             Signal::Input(input) => self.handle_input(*input),
             Signal::EtcdMessage { from, to, message } => self.on_etcd_message(from, to, *message),
-            Signal::EtcdWake(control_plane) => self.on_etcd_wake(control_plane),
+            Signal::EtcdWake(etcd) => self.on_etcd_wake(etcd),
             Signal::Request { server, incarnation, inbound } => self.on_request(server, incarnation, *inbound),
-            Signal::Cancel { server, actor, call_id } => self.on_cancel(server, actor, call_id),
+            Signal::Cancel { server, actor, call_id } => self.control_plane.on_cancel(server, actor, call_id),
             Signal::ServerWake(server) => self.on_server_wake(server),
             Signal::Deliver { actor, incarnation, cause, incoming } => {
                 self.on_deliver(actor, incarnation, cause, *incoming)
@@ -43,7 +47,7 @@ impl Cluster {
     }
 
     fn on_deliver(&mut self, actor: ActorId, incarnation: u32, cause: CauseId, incoming: Incoming) {
-        let process = &self.actors[actor.0 as usize];
+        let process = &self.actors[actor];
         if !process.is_up || process.incarnation != incarnation {
             return;
         }
@@ -51,8 +55,8 @@ impl Cluster {
     }
 
     /// Delivers a message to a component, or starts it if `incoming` is `None`, and applies its effects.
-    pub(super) fn call_actor(&mut self, id: ActorId, cause: CauseId, incoming: Option<Incoming>) {
-        let role = self.actors[id.0 as usize].role;
+    pub(crate) fn call_actor(&mut self, id: ActorId, cause: CauseId, incoming: Option<Incoming>) {
+        let role = self.actors[id].role;
         if let Role::MetricsServer(index) = role
             && !self.is_metrics_server_up(index)
         {
@@ -63,28 +67,28 @@ impl Cluster {
         {
             return self.stop_actor(id);
         }
-        let actor = &mut self.actors[id.0 as usize];
+        let actor = &mut self.actors[id];
         let mut ctx = actor.context(self.now, cause, &mut self.trace);
         match role {
             Role::Scheduler(control_plane) => {
-                dispatch(&mut self.control_plane_nodes[control_plane].scheduler.1, incoming, &mut ctx)
+                dispatch(&mut self.control_plane[control_plane].scheduler.1, incoming, &mut ctx)
             }
             Role::ControllerManager(control_plane) => {
-                dispatch(&mut self.control_plane_nodes[control_plane].manager.1, incoming, &mut ctx)
+                dispatch(&mut self.control_plane[control_plane].manager.1, incoming, &mut ctx)
             }
-            Role::Bootstrap => dispatch(&mut self.bootstrap, incoming, &mut ctx),
-            Role::Network => dispatch(&mut self.network.1, incoming, &mut ctx),
-            Role::NetworkAddon(index) => {
-                Self::dispatch_to_addon(Self::addon_mut(&mut self.network_addons, index), incoming, &mut ctx)
-            }
+            Role::Bootstrap => dispatch(&mut self.control_plane.bootstrap, incoming, &mut ctx),
+            Role::Network => dispatch(&mut self.networking.services, incoming, &mut ctx),
+            Role::NetworkAddon(index) => dispatch(self.networking.addons.component_mut(index), incoming, &mut ctx),
             Role::PolicyAgent => {
-                if let Some(policies) = self.fabric.policies_mut() {
+                if let Some(policies) = self.networking.fabric.policies_mut() {
                     dispatch(policies, incoming, &mut ctx);
                 }
             }
-            Role::Provisioner => dispatch(&mut self.provisioner.1, incoming, &mut ctx),
-            Role::ApiServices => dispatch(&mut self.api_services, incoming, &mut ctx),
-            Role::MetricsServer(index) => dispatch(&mut self.metrics_servers[index].server, incoming, &mut ctx),
+            Role::Provisioner => dispatch(&mut self.storage.provisioner, incoming, &mut ctx),
+            Role::ApiServices => dispatch(&mut self.control_plane.api_services, incoming, &mut ctx),
+            Role::MetricsServer(index) => {
+                dispatch(&mut self.monitoring.metrics_servers[index].server, incoming, &mut ctx)
+            }
             Role::Kubelet(node_index) => return self.call_kubelet(node_index, cause, incoming),
             Role::Kubectl(invocation) => return self.call_kubectl(invocation, incoming),
             Role::External => return self.deliver_external(id, incoming),
@@ -96,9 +100,49 @@ impl Cluster {
             _ => {}
         }
     }
+
+    /// Queues an input. It takes effect after everything already due at the current time.
+    pub fn submit(&mut self, input: Input) {
+        self.agenda.push(self.now, Signal::Input(Box::new(input)));
+    }
+
+    pub(crate) fn handle_input(&mut self, input: Input) {
+        match input {
+            Input::Kubectl { invocation, line, files, stdin } => {
+                let workspace =
+                    Workspace { files: to_workspace_files(&files), stdin: stdin.map(Into::into), has_terminal: false };
+                let program = self.kubectl.new_invocation(&line, workspace);
+                self.run_kubectl(invocation, "kubectl", line, program);
+            }
+            Input::AtTerminal { invocation, line, files } => {
+                let workspace = Workspace { files: to_workspace_files(&files), stdin: None, has_terminal: true };
+                let program = self.kubectl.new_invocation(&line, workspace);
+                self.run_kubectl(invocation, "kubectl", line, program);
+            }
+            Input::Typed { invocation, bytes } => self.on_terminal_input(invocation, bytes),
+            Input::Edited { invocation, text } => self.reply_to_kubectl(invocation, Reply::Edited(text)),
+            Input::Interrupt { invocation } => self.reply_to_kubectl(invocation, Reply::Interrupt),
+            // Faults are validated on submission; one that has become invalid since is only recorded in the trace.
+            Input::Fault(fault) => {
+                if let Err(error) = self.apply_fault(&fault) {
+                    self.record(CauseId::NONE, "fault", fault.name(), &fault.target(), &error.to_string());
+                }
+            }
+            Input::Api { call, request } => self.on_external_request(call, *request),
+            Input::Hangup { call } => self.on_external_hangup(call),
+            Input::StreamData { call, bytes } => self.on_stream_input(call, &StreamInput::Bytes(bytes)),
+            Input::StreamEnd { call } => self.on_stream_input(call, &StreamInput::Eof),
+            Input::Resize { call, columns, rows } => self.on_stream_input(call, &StreamInput::Resize(columns, rows)),
+            Input::Forward { call, connection, port, request } => self.on_port_forward(call, connection, port, request),
+            Input::StartLoad { load } => self.schedule_after(podlab_engine::SimDuration::ZERO, Signal::Load(load)),
+            Input::Note(text) => {
+                self.record(CauseId::NONE, "learner", "note", "", &text);
+            }
+        }
+    }
 }
 
-fn dispatch(component: &mut impl Component, incoming: Option<Incoming>, ctx: &mut Ctx<'_>) {
+fn dispatch(component: &mut (impl Component + ?Sized), incoming: Option<Incoming>, ctx: &mut Ctx<'_>) {
     match incoming {
         Some(incoming) => component.handle(incoming, ctx),
         None => component.start(ctx),

@@ -9,11 +9,12 @@ use podlab_etcd::{Revision, Store};
 use podlab_model::core::Event;
 use podlab_model::{Kind, Object, ObjectKey, Pod, Resource};
 
-use super::actor::ActorId;
-use super::control_plane_node::ControlPlaneNode;
-use super::fault::ComponentName;
-use super::node::ClusterNode;
-use super::state::Cluster;
+use crate::actor::ActorId;
+use crate::control_plane::node::ControlPlaneNode;
+use crate::fault::ComponentName;
+use crate::index::ControlPlaneIndex;
+use crate::nodes::node::ClusterNode;
+use crate::state::Cluster;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComponentState {
@@ -29,7 +30,7 @@ pub struct ComponentState {
 impl Cluster {
     #[must_use]
     pub fn control_plane_nodes(&self) -> &[ControlPlaneNode] {
-        &self.control_plane_nodes
+        &self.control_plane.nodes
     }
 
     #[deprecated(note = "renamed to `control_plane_nodes`")]
@@ -51,18 +52,18 @@ impl Cluster {
     /// The state of kube-proxy and DNS.
     #[must_use]
     pub fn network(&self) -> &podlab_network::Network {
-        &self.network.1
+        &self.networking.services
     }
 
     #[must_use]
     pub fn node(&self, name: &str) -> Option<&ClusterNode> {
-        self.node_by_name.get(name).map(|index| &*self.nodes[*index])
+        self.nodes.find(name).map(|index| &self.nodes[index])
     }
 
     /// Whether a machine has power.
     #[must_use]
     pub fn is_on(&self, name: &str) -> bool {
-        let control_plane = self.control_plane_nodes.iter().find(|control_plane| &*control_plane.name == name);
+        let control_plane = self.control_plane.nodes.iter().find(|control_plane| &*control_plane.name == name);
         control_plane
             .map_or_else(|| self.node(name).is_some_and(|node| node.is_on), |control_plane| control_plane.is_on)
     }
@@ -70,19 +71,20 @@ impl Cluster {
     /// Whether a machine is on the other side of a partition.
     #[must_use]
     pub fn is_partitioned(&self, name: &str) -> bool {
-        self.partitioned.contains(name)
+        self.networking.partitioned.contains(name)
     }
 
     /// Whether the load balancer sends new connections to this control plane node.
     #[must_use]
     pub fn is_in_rotation(&self, control_plane: usize) -> bool {
-        self.balancer.is_healthy(control_plane)
+        self.control_plane.balancer.is_healthy(ControlPlaneIndex(control_plane))
     }
 
     /// The store of the etcd member with the highest revision. Unlike `kubectl`, screens can read it without a quorum.
     #[must_use]
     pub fn store(&self) -> Option<&Store<Stored>> {
-        self.control_plane_nodes
+        self.control_plane
+            .nodes
             .iter()
             .map(|control_plane| control_plane.etcd.store())
             .max_by_key(|store| store.revision())
@@ -173,7 +175,7 @@ impl Cluster {
         let Some(cluster_node) = self.node(node).filter(|cluster_node| cluster_node.is_on) else {
             return Err("i/o timeout");
         };
-        if !self.actors[cluster_node.actor.0 as usize].is_up {
+        if !self.actors[cluster_node.actor].is_up {
             return Err("connect: connection refused");
         }
         // Reading updates resource accounting, so work on a copy.
@@ -191,7 +193,7 @@ impl Cluster {
     #[must_use]
     pub fn components(&self) -> Vec<ComponentState> {
         let mut states = Vec::new();
-        for control_plane in &self.control_plane_nodes {
+        for control_plane in self.control_plane.nodes.iter() {
             let state = |component, is_up, is_leader, since| ComponentState {
                 component,
                 node: Arc::clone(&control_plane.name),
@@ -199,7 +201,7 @@ impl Cluster {
                 is_leader,
                 since,
             };
-            let actor = |id: ActorId| &self.actors[id.0 as usize];
+            let actor = |id: ActorId| &self.actors[id];
             let (scheduler, manager) = (actor(control_plane.scheduler.0), actor(control_plane.manager.0));
             let is_etcd_leader = control_plane.is_etcd_running() && control_plane.etcd.is_leader();
             states.push(state(ComponentName::Etcd, control_plane.is_etcd_running(), is_etcd_leader, SimTime::ZERO));
@@ -209,8 +211,8 @@ impl Cluster {
             let is_leader = manager.is_up && control_plane.manager.1.leads();
             states.push(state(ComponentName::KubeControllerManager, manager.is_up, is_leader, manager.started_at));
         }
-        for node in &self.nodes {
-            let actor = &self.actors[node.actor.0 as usize];
+        for node in self.nodes.iter() {
+            let actor = &self.actors[node.actor];
             states.push(ComponentState {
                 component: ComponentName::Kubelet,
                 node: Arc::clone(&node.name),
@@ -221,7 +223,7 @@ impl Cluster {
             states.push(ComponentState {
                 component: ComponentName::KubeProxy,
                 node: Arc::clone(&node.name),
-                is_up: node.is_on && self.network.1.proxy_stopped_at(&node.name).is_none(),
+                is_up: node.is_on && self.networking.services.proxy_stopped_at(&node.name).is_none(),
                 is_leader: false,
                 since: actor.started_at,
             });

@@ -3,7 +3,6 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use crate::state::Cluster;
 use podlab_machine::cri::HttpRequest;
 use podlab_model::Meta;
 use podlab_model::networking::NetworkPolicy;
@@ -12,18 +11,57 @@ use podlab_network::RoutingDecision;
 
 use super::report::Trace;
 use super::request::TraceClient;
+use crate::index::{AddonIndex, NodeIndex};
+use crate::networking::Networking;
+use crate::state::Cluster;
+
+impl Networking {
+    /// Traces the interfaces, tunnel and MTU between two machines.
+    fn trace_links(&self, client: &TraceClient<'_>, last_hop: &str, target: &Arc<str>, trace: &mut Trace) {
+        let source = client.node();
+        let is_pod = client.sandbox.is_some_and(|sandbox| !sandbox.config.host_network);
+        if source == &**target {
+            return trace.add_hop("link", target, "stays on the machine".into());
+        }
+        let from = if source.is_empty() { "outside" } else { source };
+        let over = if last_hop.is_empty() || last_hop == source || last_hop == &**target {
+            String::new()
+        } else {
+            format!(" over {last_hop}")
+        };
+        let Some(plugin) = self.fabric.plugin(source).filter(|_| !source.is_empty()) else {
+            return trace.add_hop("link", target, format!("from {from} to {target}{over}"));
+        };
+        let model = plugin.model();
+        let wrapped = if model.tunnel.is_empty() {
+            String::new()
+        } else {
+            format!(", wrapped in {} ({})", model.encapsulation, model.tunnel)
+        };
+        let interfaces = if is_pod { format!(": {}", model.interfaces(true)) } else { String::new() };
+        trace.add_hop("link", target, format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title));
+        let (largest, path_mtu) =
+            (model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin)), self.fabric.path_mtu(source, target));
+        if largest > path_mtu {
+            let message = format!(
+                "packets of {largest} bytes will be sent, the wire carries {path_mtu}: whatever is large vanishes, whatever is small passes"
+            );
+            trace.add_hop("mtu", target, message);
+        }
+    }
+}
 
 impl Cluster {
     pub(super) fn trace_arrival(
         &self,
         client: &TraceClient<'_>,
         last_hop: &str,
-        node_index: usize,
+        node_index: NodeIndex,
         to: SocketAddr,
         trace: &mut Trace,
     ) {
         let target = &self.nodes[node_index];
-        self.trace_links(client, last_hop, &target.name, trace);
+        self.networking.trace_links(client, last_hop, &target.name, trace);
         self.trace_policies(to.ip(), trace);
         let Some(sandbox) = target.machine.sandboxes().find(|sandbox| sandbox.config.ip == Some(to.ip())) else {
             let message = format!("{} belongs to no Pod any more", to.ip());
@@ -59,13 +97,13 @@ impl Cluster {
     }
 
     /// Traces a balancer's routing decision and the path to its upstream endpoint.
-    fn trace_balancer(&self, addon_index: usize, request: HttpRequest, trace: &mut Trace) {
-        let Some(balancer) = self.network_addons.balancer(addon_index) else { return };
-        let (node_index, container) = self.network_addons.location(addon_index);
+    fn trace_balancer(&self, addon_index: AddonIndex, request: HttpRequest, trace: &mut Trace) {
+        let Some(balancer) = self.networking.addons.balancer(addon_index) else { return };
+        let (node_index, container) = self.networking.addons.location(addon_index);
         let machine = &self.nodes[node_index].machine;
         let sandbox = machine.container(container).and_then(|one| machine.sandbox(one.sandbox));
         let label = sandbox.map_or_else(String::new, |sandbox| format!("pod/{}", sandbox.config.name));
-        match balancer.route(&request, self.network_addons.request_count(addon_index)) {
+        match balancer.route(&request, self.networking.addons.request_count(addon_index)) {
             RoutingDecision::Respond { response, reason, .. } if response.status >= 400 => {
                 trace.fail_at(balancer.hop_name(), &label, reason, &format!("HTTP {}", response.status));
             }
@@ -84,43 +122,9 @@ impl Cluster {
         }
     }
 
-    /// Traces the interfaces, tunnel and MTU between two machines.
-    fn trace_links(&self, client: &TraceClient<'_>, last_hop: &str, target: &Arc<str>, trace: &mut Trace) {
-        let source = client.node();
-        let is_pod = client.sandbox.is_some_and(|sandbox| !sandbox.config.host_network);
-        if source == &**target {
-            return trace.add_hop("link", target, "stays on the machine".into());
-        }
-        let from = if source.is_empty() { "outside" } else { source };
-        let over = if last_hop.is_empty() || last_hop == source || last_hop == &**target {
-            String::new()
-        } else {
-            format!(" over {last_hop}")
-        };
-        let Some(plugin) = self.fabric.plugin(source).filter(|_| !source.is_empty()) else {
-            return trace.add_hop("link", target, format!("from {from} to {target}{over}"));
-        };
-        let model = plugin.model();
-        let wrapped = if model.tunnel.is_empty() {
-            String::new()
-        } else {
-            format!(", wrapped in {} ({})", model.encapsulation, model.tunnel)
-        };
-        let interfaces = if is_pod { format!(": {}", model.interfaces(true)) } else { String::new() };
-        trace.add_hop("link", target, format!("from {from} to {target}{over}{interfaces}{wrapped}, {}", model.title));
-        let (largest, path_mtu) =
-            (model.wire_size(u64::from(u32::MAX), self.fabric.pod_mtu(plugin)), self.fabric.path_mtu(source, target));
-        if largest > path_mtu {
-            let message = format!(
-                "packets of {largest} bytes will be sent, the wire carries {path_mtu}: whatever is large vanishes, whatever is small passes"
-            );
-            trace.add_hop("mtu", target, message);
-        }
-    }
-
     /// Reports NetworkPolicies that select the Pod although the plugin does not enforce them.
     fn trace_policies(&self, ip: IpAddr, trace: &mut Trace) {
-        if self.fabric.policies().is_some() {
+        if self.networking.fabric.policies().is_some() {
             return;
         }
         if self.count::<NetworkPolicy>(|_| true) == 0 {

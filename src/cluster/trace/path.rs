@@ -3,13 +3,13 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
-use crate::connection_path::{API_PORT, PathEnd};
-use crate::state::Cluster;
 use podlab_network::proxy::chain;
 use podlab_network::{BlockReason, Route};
 
 use super::report::Trace;
 use super::request::TraceClient;
+use crate::networking::connection_path::{API_PORT, PathEnd};
+use crate::state::Cluster;
 
 impl Cluster {
     pub(super) fn trace_path(
@@ -19,11 +19,11 @@ impl Cluster {
         to: SocketAddr,
         trace: &mut Trace,
     ) {
-        let path = self.connection_path(protocol, &client.sender, to, &mut self.traffic_random.clone());
+        let path = self.connection_path(protocol, &client.sender, to, &mut self.networking.random.clone());
         if let Some(route) = &path.route {
             self.trace_rule(route, &path.routing_node, to, trace);
         }
-        let table = &self.network.1.conntrack;
+        let table = &self.networking.services.conntrack;
         let count = table.count(&path.routing_node, self.now);
         if count >= table.max() {
             let message = format!("nf_conntrack: table full ({count} of {}), dropping packet", table.max());
@@ -35,11 +35,9 @@ impl Cluster {
                 trace.add_waypoint(node, &format!("node/{node}"), false);
             }
             PathEnd::ApiServer(control_plane) => {
-                trace.add_waypoint(&self.control_plane_nodes[*control_plane].name, "kube-apiserver", false)
+                trace.add_waypoint(&self.control_plane[*control_plane].name, "kube-apiserver", false)
             }
-            PathEnd::Etcd(control_plane) => {
-                trace.add_waypoint(&self.control_plane_nodes[*control_plane].name, "etcd", false)
-            }
+            PathEnd::Etcd(control_plane) => trace.add_waypoint(&self.control_plane[*control_plane].name, "etcd", false),
             _ => {}
         }
         match path.end {
@@ -61,7 +59,7 @@ impl Cluster {
                 trace.fail_at("link", from, format!("the network between {from} and {target} is cut"), "timeout");
             }
             PathEnd::OtherSegment(from, target) => {
-                let plugin = self.fabric.plugin(&from).map_or("", |plugin| plugin.model().title);
+                let plugin = self.networking.fabric.plugin(&from).map_or("", |plugin| plugin.model().title);
                 let message = format!("{plugin} sets a route to {target}, which is in another network segment");
                 trace.fail_at("link", &from, message, "timeout");
             }
@@ -70,14 +68,14 @@ impl Cluster {
                 trace.fail_at("policy", &place, denial.to_string(), "timeout");
             }
             PathEnd::ApiServer(control_plane) => {
-                let name = &self.control_plane_nodes[control_plane].name;
+                let name = &self.control_plane[control_plane].name;
                 trace.add_hop("link", name, format!("from {source} to {name}"));
                 trace.add_hop("socket", name, format!("kube-apiserver listens on {API_PORT}"));
                 trace.arrives = true;
                 trace.end = format!("arrives at kube-apiserver on {name}, port {API_PORT}");
             }
             PathEnd::Etcd(control_plane) => {
-                let name = &self.control_plane_nodes[control_plane].name;
+                let name = &self.control_plane[control_plane].name;
                 trace.add_hop("link", name, format!("from {source} to {name}"));
                 trace.add_hop("socket", name, format!("etcd listens on {}", to.port()));
                 trace.arrives = true;
@@ -99,7 +97,7 @@ impl Cluster {
                     routing_node,
                     format!("{to} is Service {service}{summary}: {chosen} (pod/{pod})"),
                 );
-                trace.add_hop("rule", routing_node, chain::path(self.network.1.proxy().mode, choice));
+                trace.add_hop("rule", routing_node, chain::path(self.networking.services.proxy().mode, choice));
             }
             Route::Blocked { service, reason: why, is_refused } => {
                 let service_name = service.as_ref().map(name).unwrap_or_default();
@@ -130,7 +128,7 @@ impl Cluster {
 
     /// For example `, 2 of 3 endpoints ready`, with a note if the node's rules are stale.
     fn endpoint_summary(&self, service: &(Arc<str>, Arc<str>), node: &str) -> String {
-        let network = &self.network.1;
+        let network = &self.networking.services;
         let Some(rules) = network.programmed(service, node, self.now) else { return String::new() };
         let ready = rules.endpoints.iter().filter(|endpoint| endpoint.is_ready).count();
         let is_stale = network.table().newest(service).is_some_and(|newest| newest.at != rules.at);

@@ -3,13 +3,13 @@
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
 
-use crate::connection_path::Sender;
-use crate::state::Cluster;
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, HttpRequest, RecordType, resolved_address};
 use podlab_machine::kernel::Sandbox;
 use podlab_network::{CLUSTER_DNS, QueryResult};
 
 use super::report::{Source, Target, Trace};
+use crate::networking::connection_path::Sender;
+use crate::state::Cluster;
 
 pub(super) struct TraceClient<'a> {
     pub(super) label: String,
@@ -75,7 +75,7 @@ impl Cluster {
                 Ok(TraceClient { label: "outside".into(), sender: Sender::external(), sandbox: None, request: None })
             }
             Source::Pod(namespace, name) => {
-                let (node, sandbox) = self.running_sandbox(namespace, name).ok_or_else(|| {
+                let (node, sandbox) = self.nodes.running_sandbox(namespace, name).ok_or_else(|| {
                     format!("no running Pod \"{name}\" in namespace \"{namespace}\"; `kubectl get pods -A` lists them")
                 })?;
                 let sender = Sender { node: Some(Arc::clone(&node.name)), ip: sandbox.config.ip, port: None };
@@ -100,8 +100,8 @@ impl Cluster {
             trace.fail_at("resolver", &client.label, message, SYMPTOM);
             return None;
         };
-        if self.has_built_in_dns(server)
-            && let Some(denial) = self.dns_denial(host, client.sender.ip)
+        if self.networking.has_built_in_dns(server)
+            && let Some(denial) = self.networking.dns_denial(host, client.sender.ip)
         {
             let message = format!("the DNS is not asked: {denial}");
             trace.fail_at("policy", &client.label, message, "timeout; curl: Could not resolve host");

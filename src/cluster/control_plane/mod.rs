@@ -1,0 +1,99 @@
+//! The control plane: its nodes, the load balancer in front of the API servers, and the open requests.
+//!
+//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `etcd_link`, `etcdctl`, `static_pods`, `webhooks`, `anonymous`.
+
+pub(crate) mod anonymous;
+pub(crate) mod balancer;
+pub(crate) mod bootstrap;
+pub(crate) mod etcd_link;
+pub(crate) mod etcdctl;
+pub(crate) mod node;
+pub(crate) mod static_pods;
+pub(crate) mod transport;
+pub(crate) mod webhooks;
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::ops::{Index, IndexMut};
+
+use podlab_apiserver::{CallId, Stored};
+use podlab_etcd::Member;
+use podlab_monitoring::ApiServices;
+
+use crate::actor::ActorId;
+use crate::control_plane::balancer::Balancer;
+use crate::control_plane::bootstrap::Bootstrap;
+use crate::control_plane::etcd_link::EffectBuffers;
+use crate::control_plane::etcdctl::EtcdctlRequests;
+use crate::control_plane::node::ControlPlaneNode;
+use crate::control_plane::transport::OpenRequest;
+use crate::index::{ControlPlaneIndex, EtcdIndex, IndexVec};
+use crate::networking::plugins;
+use crate::nodes::hardware::control_plane_address;
+use crate::spec::ClusterSpec;
+
+#[derive(Clone)]
+pub(crate) struct ControlPlane {
+    pub(crate) nodes: IndexVec<ControlPlaneIndex, ControlPlaneNode>,
+    pub(crate) balancer: Balancer,
+    pub(crate) bootstrap: Bootstrap,
+    pub(crate) api_services: ApiServices,
+    /// Includes watches and streams.
+    pub(crate) open_requests: BTreeMap<(ActorId, CallId), OpenRequest>,
+    effect_buffers: EffectBuffers,
+    etcdctl_requests: EtcdctlRequests,
+}
+
+impl ControlPlane {
+    pub(crate) fn new(spec: &ClusterSpec) -> Self {
+        Self {
+            nodes: IndexVec::default(),
+            balancer: Balancer::new(spec.control_planes as usize),
+            bootstrap: Bootstrap::new(
+                (0..spec.control_planes as usize).map(ControlPlaneIndex).map(control_plane_address).collect(),
+                spec.network
+                    .iter()
+                    .filter_map(|network| network.plugin)
+                    .flat_map(plugins::objects)
+                    .chain(spec.addons.iter().flat_map(|addon| addon.objects(&spec.dns.domain)))
+                    .collect(),
+            ),
+            api_services: ApiServices::default(),
+            open_requests: BTreeMap::new(),
+            effect_buffers: EffectBuffers::default(),
+            etcdctl_requests: EtcdctlRequests::default(),
+        }
+    }
+
+    pub(crate) fn find_by_ip(&self, ip: IpAddr) -> Option<ControlPlaneIndex> {
+        self.nodes.indices().find(|index| control_plane_address(*index) == ip)
+    }
+}
+
+impl Index<ControlPlaneIndex> for ControlPlane {
+    type Output = ControlPlaneNode;
+
+    fn index(&self, index: ControlPlaneIndex) -> &ControlPlaneNode {
+        &self.nodes[index]
+    }
+}
+
+impl IndexMut<ControlPlaneIndex> for ControlPlane {
+    fn index_mut(&mut self, index: ControlPlaneIndex) -> &mut ControlPlaneNode {
+        &mut self.nodes[index]
+    }
+}
+
+impl Index<EtcdIndex> for ControlPlane {
+    type Output = Member<Stored>;
+
+    fn index(&self, index: EtcdIndex) -> &Member<Stored> {
+        &self.nodes[index.host()].etcd
+    }
+}
+
+impl IndexMut<EtcdIndex> for ControlPlane {
+    fn index_mut(&mut self, index: EtcdIndex) -> &mut Member<Stored> {
+        &mut self.nodes[index.host()].etcd
+    }
+}

@@ -1,0 +1,44 @@
+//! A control plane node: etcd, kube-apiserver, kube-scheduler and kube-controller-manager on one machine.
+
+use std::sync::Arc;
+
+use podlab_apiserver::{ApiServer, Stored};
+use podlab_controllers::ControllerManager;
+use podlab_engine::SimTime;
+use podlab_etcd::Member;
+use podlab_scheduler::Scheduler;
+
+use crate::actor::ActorId;
+
+#[derive(Clone)]
+pub struct ControlPlaneNode {
+    pub name: Arc<str>,
+    pub etcd: Member<Stored>,
+    pub server: ApiServer,
+    pub scheduler: (ActorId, Scheduler),
+    pub manager: (ActorId, ControllerManager),
+    /// Whether the machine has power.
+    pub is_on: bool,
+    /// Whether etcd is meant to run.
+    pub etcd_is_up: bool,
+    /// Whether kube-apiserver is meant to run.
+    pub server_is_up: bool,
+    /// Incremented when the API server stops, which invalidates its connections.
+    pub server_incarnation: u32,
+    /// The earliest scheduled wake-up of etcd.
+    pub etcd_wake_at: Option<SimTime>,
+    /// The earliest scheduled wake-up of the API server.
+    pub server_wake_at: Option<SimTime>,
+}
+
+impl ControlPlaneNode {
+    #[must_use]
+    pub fn is_etcd_running(&self) -> bool {
+        self.is_on && self.etcd_is_up
+    }
+
+    #[must_use]
+    pub fn is_server_running(&self) -> bool {
+        self.is_on && self.server_is_up
+    }
+}

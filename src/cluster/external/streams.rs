@@ -1,0 +1,116 @@
+//! Streams from external clients to a kubelet: stdin of exec and attach, and port forwarding.
+
+use std::net::{IpAddr, Ipv4Addr};
+
+use podlab_engine::CauseId;
+use podlab_kubelet::{StreamId, StreamInput};
+use podlab_machine::cri::{HttpRequest, SandboxId, SocketOutcome};
+
+use crate::external::{ExternalMessage, ExternalResponse};
+use crate::index::NodeIndex;
+use crate::input::ForwardedRequest;
+use crate::networking::traffic::Origin;
+use crate::state::Cluster;
+
+pub use podlab_machine::cri::HttpResponse;
+
+/// The kubelet end of an external stream.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct StreamTarget {
+    pub(crate) node_index: NodeIndex,
+    pub(crate) stream: StreamId,
+    /// The sandbox whose ports are forwarded.
+    pub(crate) sandbox: Option<SandboxId>,
+}
+
+/// The outcome of a port-forward connection.
+#[derive(Clone, Debug)]
+pub enum ForwardOutcome {
+    Connected,
+    Response(HttpResponse),
+    /// Carries the container runtime's error message.
+    Refused(String),
+    /// Closed by the peer.
+    Closed,
+}
+
+impl Cluster {
+    pub(crate) fn on_stream_input(&mut self, call: u64, input: &StreamInput) {
+        let Some(target) = self.external.stream_target(call) else { return };
+        self.write_to_stream(target.node_index, target.stream, input, CauseId::NONE);
+    }
+
+    /// Passes input to the kubelet; drops it if the kubelet is unreachable.
+    pub(crate) fn write_to_stream(
+        &mut self,
+        node_index: NodeIndex,
+        stream: StreamId,
+        input: &StreamInput,
+        cause: CauseId,
+    ) {
+        if self.is_kubelet_reachable(node_index) {
+            self.with_kubelet(node_index, cause, |kubelet, host, ctx| kubelet.write_input(stream, input, host, ctx));
+        }
+    }
+
+    fn is_kubelet_reachable(&self, node_index: NodeIndex) -> bool {
+        let entry = &self.nodes[node_index];
+        entry.is_on && self.actors[entry.actor].is_up && !self.is_partitioned(&entry.name)
+    }
+
+    /// Opens a connection through a forwarded port, or sends a request over it.
+    pub(crate) fn on_port_forward(&mut self, call: u64, connection: u32, port: u16, request: Option<ForwardedRequest>) {
+        let Some(target) = self.external.stream_target(call) else { return };
+        let (Some(sandbox), true) = (target.sandbox, self.is_kubelet_reachable(target.node_index)) else { return };
+        let now = self.now;
+        let entry = &mut self.nodes[target.node_index];
+        let socket = match request {
+            Some(request) => {
+                let from = Some(IpAddr::V4(Ipv4Addr::LOCALHOST));
+                let ForwardedRequest { method, path, headers, body } = request;
+                let request = HttpRequest {
+                    port,
+                    method: method.into(),
+                    path: path.into(),
+                    headers,
+                    body,
+                    from,
+                    weight: 1,
+                    tls: None,
+                };
+                entry.machine.http_request(now, sandbox, request, CauseId::NONE)
+            }
+            None => entry.machine.local_connect(now, sandbox, port, CauseId::NONE),
+        };
+        entry.sockets.insert(socket, Origin::Forward { call, connection, port });
+        self.schedule_machine_wake(target.node_index);
+    }
+
+    pub(crate) fn on_port_forward_done(&mut self, call: u64, connection: u32, port: u16, outcome: SocketOutcome) {
+        let Some(target) = self.external.stream_target(call) else { return };
+        let result = match outcome {
+            SocketOutcome::Connected => ForwardOutcome::Connected,
+            SocketOutcome::Answered(response) => ForwardOutcome::Response(response),
+            SocketOutcome::Refused => {
+                let sandbox = target.sandbox.map(|sandbox| sandbox.to_string()).unwrap_or_default();
+                ForwardOutcome::Refused(refused_text(port, &sandbox))
+            }
+            SocketOutcome::Reset | SocketOutcome::Unreachable => ForwardOutcome::Closed,
+        };
+        self.external.send(ExternalMessage {
+            call,
+            at: self.now,
+            response: ExternalResponse::Forwarded { connection, outcome: result },
+        });
+    }
+}
+
+/// Source: containerd's `internal/cri/server/sandbox_portforward_linux.go`, as its streaming server reports it.
+fn refused_text(port: u16, sandbox: &str) -> String {
+    let namespace = format!("/var/run/netns/cni-{}", sandbox.get(..36).unwrap_or(sandbox));
+    format!(
+        "error forwarding port {port} to pod {sandbox}, uid : failed to execute portforward in network namespace \
+         \"{namespace}\": failed to connect to localhost:{port} inside namespace \"{sandbox}\", IPv4: dial tcp4 \
+         127.0.0.1:{port}: connect: connection refused IPv6 dial tcp6 [::1]:{port}: connect: connection refused "
+    )
+}

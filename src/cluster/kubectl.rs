@@ -1,0 +1,228 @@
+//! Runs kubectl invocations: sends their requests through the API load balancer and collects their output.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use podlab_apiserver::{Body, CallId};
+use podlab_client::{Incoming, Timer};
+use podlab_engine::{CauseId, SimTime};
+use podlab_kubectl::{Defaults, Invocation, Reply, Step, Workspace};
+use podlab_kubelet::{StreamId, StreamInput};
+
+use crate::actor::ActorId;
+use crate::state::Cluster;
+
+/// The learner's kubectl.
+#[derive(Clone)]
+pub(crate) struct Kubectl {
+    /// The namespace of the current context.
+    pub(crate) namespace: Arc<str>,
+    invocations: BTreeMap<u64, RunningInvocation>,
+    /// Files that commands have written for the learner.
+    written_files: Vec<(String, String)>,
+}
+
+impl Kubectl {
+    pub(crate) fn new() -> Self {
+        Self { namespace: "default".into(), invocations: BTreeMap::new(), written_files: Vec::new() }
+    }
+
+    pub(crate) fn new_invocation(&self, line: &str, workspace: Workspace) -> Invocation {
+        let defaults = Defaults { namespace: self.namespace.clone(), ..Defaults::admin() };
+        Invocation::new(line, workspace, defaults)
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct RunningInvocation {
+    actor: ActorId,
+    line: String,
+    started_at: SimTime,
+    program: Invocation,
+    request_ids: BTreeMap<CallId, u64>,
+    output: String,
+    editing: Option<String>,
+    exit_code: Option<i32>,
+    /// The exec or attach call that owns the terminal.
+    foreground: Option<CallId>,
+    cause: CauseId,
+}
+
+impl RunningInvocation {
+    /// The line that was typed.
+    #[must_use]
+    pub fn line(&self) -> &str {
+        &self.line
+    }
+
+    #[must_use]
+    pub fn started_at(&self) -> SimTime {
+        self.started_at
+    }
+
+    /// Stdout and stderr so far, interleaved.
+    #[must_use]
+    pub fn output(&self) -> &str {
+        &self.output
+    }
+
+    /// The text to open in an editor, while kubectl waits for one.
+    #[must_use]
+    pub fn editing(&self) -> Option<&str> {
+        self.editing.as_deref()
+    }
+
+    /// `None` while kubectl is running.
+    #[must_use]
+    pub fn exit_code(&self) -> Option<i32> {
+        self.exit_code
+    }
+
+    /// Whether keystrokes go to a command in a container.
+    #[must_use]
+    pub fn has_terminal(&self) -> bool {
+        self.foreground.is_some()
+    }
+
+    /// Whether kubectl has exited or is waiting for the user at an editor or terminal.
+    #[must_use]
+    pub fn is_waiting_or_finished(&self) -> bool {
+        self.exit_code.is_some() || self.editing.is_some() || self.foreground.is_some()
+    }
+}
+
+impl Cluster {
+    #[must_use]
+    pub fn invocation(&self, number: u64) -> Option<&RunningInvocation> {
+        self.kubectl.invocations.get(&number)
+    }
+
+    /// Runs the kubectl command that implements a fault.
+    pub(crate) fn run_for_fault(&mut self, line: &str) {
+        // Use the upper half of the range, to avoid the learner's invocation numbers.
+        let number =
+            self.kubectl.invocations.keys().next_back().map_or(u64::MAX / 2, |last| (*last).max(u64::MAX / 2) + 1);
+        let program = self.kubectl.new_invocation(line, Workspace::default());
+        self.run_kubectl(number, "fault", line.to_owned(), program);
+    }
+
+    pub(crate) fn run_kubectl(&mut self, number: u64, actor_name: &str, line: String, mut program: Invocation) {
+        let actor = self.add_kubectl(number, actor_name);
+        let cause = self.record(CauseId::NONE, actor_name, "run", "", &line);
+        let steps = program.start(self.now);
+        let running = RunningInvocation {
+            actor,
+            line,
+            started_at: self.now,
+            program,
+            request_ids: BTreeMap::new(),
+            output: String::new(),
+            editing: None,
+            exit_code: None,
+            foreground: None,
+            cause,
+        };
+        self.kubectl.invocations.insert(number, running);
+        self.apply_kubectl_steps(number, steps);
+    }
+
+    pub(crate) fn call_kubectl(&mut self, number: u64, incoming: Option<Incoming>) {
+        let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
+        let reply = match incoming {
+            // Translate call IDs to kubectl's own request IDs.
+            Some(Incoming::Response { ticket: call_id, outcome }) => {
+                running.request_ids.get(&call_id).map(|id| Reply::Response { id: *id, outcome })
+            }
+            Some(Incoming::Watch { ticket: call_id, events }) => {
+                running.request_ids.get(&call_id).map(|id| Reply::Watch { id: *id, events })
+            }
+            Some(Incoming::WatchClosed { ticket: call_id, status }) => {
+                running.request_ids.get(&call_id).map(|id| Reply::WatchClosed { id: *id, status })
+            }
+            Some(Incoming::Stream { ticket: call_id, chunk }) => {
+                running.foreground.take_if(|foreground| *foreground == call_id && chunk.exit_code.is_some());
+                running.request_ids.get(&call_id).map(|id| Reply::Stream { id: *id, chunk })
+            }
+            Some(Incoming::Timer(timer)) => Some(Reply::Timer { id: timer.number }),
+            None => None,
+        };
+        if let Some(reply) = reply {
+            self.reply_to_kubectl(number, reply);
+        }
+    }
+
+    pub(crate) fn reply_to_kubectl(&mut self, number: u64, reply: Reply) {
+        let now = self.now;
+        let Some(running) = self.kubectl.invocations.get_mut(&number).filter(|running| running.exit_code.is_none())
+        else {
+            return;
+        };
+        if matches!(reply, Reply::Edited(_)) {
+            running.editing = None;
+        }
+        let steps = running.program.on(reply, now);
+        self.apply_kubectl_steps(number, steps);
+    }
+
+    fn apply_kubectl_steps(&mut self, number: u64, steps: Vec<Step>) {
+        for step in steps {
+            let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
+            let (actor, cause) = (running.actor, running.cause);
+            match step {
+                Step::Output { text, .. } => running.output.push_str(&text),
+                Step::Namespace(namespace) => self.kubectl.namespace = namespace,
+                Step::Write { file, text } => self.kubectl.written_files.push((file, text)),
+                Step::Edit { text } => running.editing = Some(text),
+                Step::Exit { code } => {
+                    running.exit_code = Some(code);
+                    running.foreground = None;
+                    self.stop_actor(actor);
+                }
+                Step::Timer { after, id } => self.deliver(actor, cause, Incoming::Timer(Timer::new(0, id)), after),
+                Step::Cancel { id: local } => {
+                    let found = running.request_ids.iter().find(|(_, id)| **id == local).map(|(call_id, _)| *call_id);
+                    if let Some(call_id) = found {
+                        self.send_cancel(actor, call_id);
+                    }
+                }
+                Step::Request { id, request } => {
+                    let is_interactive = match &request.body {
+                        Body::Exec(options) | Body::Attach(options) => options.tty && options.takes_stdin,
+                        _ => false,
+                    };
+                    let call_id = self.send_as(actor, cause, *request);
+                    if let Some(running) = self.kubectl.invocations.get_mut(&number) {
+                        running.request_ids.insert(call_id, id);
+                        running.foreground = is_interactive.then_some(call_id).or(running.foreground);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Forwards keystrokes through the kubelet to the foreground command.
+    pub(crate) fn on_terminal_input(&mut self, number: u64, bytes: Vec<u8>) {
+        let Some(running) = self.kubectl.invocations.get(&number) else { return };
+        let Some(call_id) = running.foreground else { return };
+        let (stream, cause) = (StreamId::of(running.actor.0, call_id.0), running.cause);
+        if let Some(node_index) = self.nodes.position(|node| node.streams.contains_key(&stream)) {
+            self.write_to_stream(node_index, stream, &StreamInput::Bytes(bytes), cause);
+        }
+    }
+
+    /// Drains the files that commands have written for the learner.
+    pub fn take_written(&mut self) -> Vec<(String, String)> {
+        std::mem::take(&mut self.kubectl.written_files)
+    }
+
+    /// Exit code and output of a finished command; used by tests and headless runs.
+    #[must_use]
+    pub fn outcome_of(&self, number: u64) -> Option<(i32, &str)> {
+        let running = self.kubectl.invocations.get(&number)?;
+        Some((running.exit_code?, running.output()))
+    }
+}
+
+pub(crate) fn to_workspace_files(files: &BTreeMap<String, String>) -> BTreeMap<String, Arc<str>> {
+    files.iter().map(|(name, text)| (name.clone(), text.as_str().into())).collect()
+}

@@ -1,0 +1,249 @@
+//! The path of a connection: the kube-proxy rule that matches, NetworkPolicy checks, the machines crossed and where it ends.
+//! Real traffic and traces share this code.
+
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+
+use podlab_engine::Stream;
+use podlab_machine::data::etcd;
+use podlab_network::{ConnectionSource, Denial, Direction, Flow, Route};
+
+use crate::index::{ControlPlaneIndex, NodeIndex};
+use crate::nodes::hardware::control_plane_address;
+use crate::state::Cluster;
+
+/// Where API servers listen. Source: kube-apiserver's default `--secure-port`.
+pub(crate) const API_PORT: u16 = 6_443;
+/// The source address of external clients. Source: RFC 5737, a block for documentation.
+pub(crate) const EXTERNAL_IP: IpAddr = IpAddr::V4(Ipv4Addr::new(203, 0, 113, 7));
+
+/// The source of a connection.
+#[derive(Clone, Debug)]
+pub(crate) struct Sender {
+    /// `None` for an external client.
+    pub(crate) node: Option<Arc<str>>,
+    pub(crate) ip: Option<IpAddr>,
+    /// A fixed source port; `None` for a new ephemeral port per connection.
+    pub(crate) port: Option<u16>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct ConnectionPath {
+    /// kube-proxy's decision; `None` if the connection fails before that.
+    pub(crate) route: Option<Route>,
+    /// The node whose kube-proxy rules apply.
+    pub(crate) routing_node: Arc<str>,
+    pub(crate) end: PathEnd,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum PathEnd {
+    /// At a machine that has, or had, this address.
+    Arrives(NodeIndex, SocketAddr),
+    /// At the API server of this control plane node.
+    ApiServer(ControlPlaneIndex),
+    /// At the etcd member of this control plane node.
+    Etcd(ControlPlaneIndex),
+    /// Rejected by a rule, or nothing listens on the port.
+    Refused,
+    /// No machine has the address or its range.
+    NoRoute(IpAddr),
+    /// The address is not routable from outside the cluster.
+    Private(IpAddr),
+    /// A rule drops it.
+    Dropped,
+    /// Dropped by a NetworkPolicy.
+    Denied(Box<Denial>),
+    PoweredOff(Arc<str>),
+    Partitioned(Arc<str>, Arc<str>),
+    /// The plugin does not encapsulate, and the two machines are in different network segments.
+    OtherSegment(Arc<str>, Arc<str>),
+}
+
+impl Sender {
+    pub(crate) fn external() -> Self {
+        Self { node: None, ip: Some(EXTERNAL_IP), port: None }
+    }
+}
+
+impl Cluster {
+    /// A sender in a node's host network.
+    pub(crate) fn sender_on(&self, node: &Arc<str>) -> Sender {
+        Sender { node: Some(Arc::clone(node)), ip: self.address_of(node), port: None }
+    }
+
+    pub(crate) fn address_of(&self, machine: &str) -> Option<IpAddr> {
+        let control_plane = self
+            .control_plane
+            .nodes
+            .position(|control_plane| *control_plane.name == *machine)
+            .map(control_plane_address);
+        self.node(machine).map(|node| node.config.address).or(control_plane)
+    }
+
+    /// Has no side effects, except that choosing a Service endpoint draws from `random`.
+    pub(crate) fn tcp_path(&self, sender: &Sender, to: SocketAddr, random: &mut Stream) -> ConnectionPath {
+        self.connection_path("TCP", sender, to, random)
+    }
+
+    pub(crate) fn connection_path(
+        &self,
+        protocol: &'static str,
+        sender: &Sender,
+        to: SocketAddr,
+        random: &mut Stream,
+    ) -> ConnectionPath {
+        let external: Arc<str> = "".into();
+        let source = sender.node.as_ref().unwrap_or(&external);
+        let network = &self.networking.services;
+        // Node ports and external traffic are routed by the rules of the addressed node.
+        let addressed_node = network.node_by_ip(to.ip()).filter(|_| network.table().by_ip(to.ip()).is_none());
+        let entry = match &sender.node {
+            Some(node) => {
+                addressed_node.filter(|_| network.table().by_node_port(to.port()).is_some()).or(Some(node)).cloned()
+            }
+            None => self.entry_node(to.ip()),
+        };
+        let Some(entry) = entry else {
+            return ConnectionPath { route: None, routing_node: external, end: PathEnd::Private(to.ip()) };
+        };
+        if let Some(end) = self.link_failure(source, &entry) {
+            return ConnectionPath { route: None, routing_node: entry, end };
+        }
+        let client = ConnectionSource {
+            node: source,
+            from: sender.ip,
+            port: sender.port,
+            is_outside: sender.node.is_none(),
+            protocol,
+        };
+        let client = if client.is_outside { ConnectionSource { node: &entry, ..client } } else { client };
+        let route = network.route(client, to, self.now, random);
+        let end = match &route {
+            Route::Blocked { is_refused: true, .. } => PathEnd::Refused,
+            Route::Blocked { is_refused: false, .. } => PathEnd::Dropped,
+            Route::Direct(to) => self.path_end(protocol, sender, &entry, *to, None),
+            Route::Chosen(choice) => {
+                self.path_end(protocol, sender, &entry, choice.to, choice.masqueraded_by.as_deref())
+            }
+        };
+        ConnectionPath { route: Some(route), routing_node: entry, end }
+    }
+
+    /// The source address that a Pod sees after masquerading: the masquerading node's IP, or its bridge IP if the Pod is on
+    /// that node.
+    pub(crate) fn snat_address(&self, route: Option<&Route>, target: &str) -> Option<IpAddr> {
+        let Some(Route::Chosen(choice)) = route else { return None };
+        let masqueraded_by = choice.masqueraded_by.as_deref()?;
+        match choice.to.ip() {
+            IpAddr::V4(ip)
+                if masqueraded_by == target && self.networking.services.node_by_ip(choice.to.ip()).is_none() =>
+            {
+                let [first, second, third, _] = ip.octets();
+                Some(Ipv4Addr::new(first, second, third, 1).into())
+            }
+            _ => self.address_of(masqueraded_by),
+        }
+    }
+
+    /// The node at which external traffic enters: the one that owns the IP or announces it for a LoadBalancer Service.
+    pub(crate) fn entry_node(&self, ip: IpAddr) -> Option<Arc<str>> {
+        if let Some(node) = self.networking.services.node_by_ip(ip) {
+            return Some(Arc::clone(node));
+        }
+        if self.control_plane.find_by_ip(ip).is_some() {
+            return self
+                .control_plane
+                .nodes
+                .get(self.control_plane.find_by_ip(ip)?)
+                .map(|control_plane| Arc::clone(&control_plane.name));
+        }
+        self.announcing_node(ip)
+    }
+
+    fn path_end(
+        &self,
+        protocol: &'static str,
+        sender: &Sender,
+        entry: &Arc<str>,
+        chosen: SocketAddr,
+        masqueraded_by: Option<&str>,
+    ) -> PathEnd {
+        let control_plane = self.control_plane.find_by_ip(chosen.ip());
+        let target = match (control_plane, self.node_by_ip(chosen.ip())) {
+            (Some(control_plane), _) => Arc::clone(&self.control_plane[control_plane].name),
+            (None, Some(node_index)) => Arc::clone(&self.nodes[node_index].name),
+            (None, None) => return PathEnd::NoRoute(chosen.ip()),
+        };
+        let denial = self.check_policies(protocol, sender, &target, chosen, masqueraded_by).err();
+        if let Some(denial) = denial.as_ref().filter(|denial| denial.direction == Direction::Egress) {
+            return PathEnd::Denied(denial.clone());
+        }
+        if let Some(end) =
+            self.link_failure(entry, &target).or_else(|| self.segment_failure(entry, &target, chosen.ip()))
+        {
+            return end;
+        }
+        match (denial, control_plane, self.node_by_ip(chosen.ip())) {
+            (Some(denial), ..) => PathEnd::Denied(denial),
+            (None, Some(control_plane), _) if chosen.port() == API_PORT => {
+                if self.control_plane[control_plane].is_server_running() {
+                    PathEnd::ApiServer(control_plane)
+                } else {
+                    PathEnd::Refused
+                }
+            }
+            (None, Some(control_plane), _)
+                if chosen.port() == etcd::PORT && self.control_plane[control_plane].is_etcd_running() =>
+            {
+                PathEnd::Etcd(control_plane)
+            }
+            (None, _, Some(node_index)) => PathEnd::Arrives(node_index, chosen),
+            (None, _, None) => PathEnd::Refused,
+        }
+    }
+
+    fn check_policies(
+        &self,
+        protocol: &'static str,
+        sender: &Sender,
+        target: &str,
+        to: SocketAddr,
+        masqueraded_by: Option<&str>,
+    ) -> Result<(), Box<Denial>> {
+        let (Some(policies), Some(from)) = (self.networking.fabric.policies(), sender.ip) else { return Ok(()) };
+        // SNAT happens when the packet leaves the routing node; on that node, policies see the original source.
+        let snat_ip = masqueraded_by.filter(|node| *node != target).and_then(|node| self.address_of(node));
+        let is_host = sender.node.as_deref().is_some_and(|node| self.address_of(node) == Some(from));
+        let is_from_own_node = is_host && sender.node.as_deref() == Some(target);
+        let flow = Flow { from, snat_source: snat_ip.unwrap_or(from), to, protocol, is_from_own_node };
+        policies.verdict(&flow)
+    }
+
+    fn link_failure(&self, source: &Arc<str>, target: &Arc<str>) -> Option<PathEnd> {
+        if source == target {
+            return None;
+        }
+        if !self.networking.can_reach(source, target) {
+            return Some(PathEnd::Partitioned(Arc::clone(source), Arc::clone(target)));
+        }
+        (!self.is_on(target)).then(|| PathEnd::PoweredOff(Arc::clone(target)))
+    }
+
+    /// Without encapsulation, Pods are reachable only within one network segment.
+    fn segment_failure(&self, source: &Arc<str>, target: &Arc<str>, ip: IpAddr) -> Option<PathEnd> {
+        let is_pod = self.networking.services.node_by_ip(ip).is_none() && self.control_plane.find_by_ip(ip).is_none();
+        let needs_one_segment =
+            self.networking.fabric.plugin_on(self, source).is_some_and(|plugin| plugin.model().needs_one_segment);
+        let is_separated = is_pod
+            && needs_one_segment
+            && self.networking.fabric.segment_of(source) != self.networking.fabric.segment_of(target);
+        is_separated.then(|| PathEnd::OtherSegment(Arc::clone(source), Arc::clone(target)))
+    }
+
+    /// The node that owns the IP or whose Pod CIDR contains it.
+    pub(crate) fn node_by_ip(&self, ip: IpAddr) -> Option<NodeIndex> {
+        let node = self.networking.services.node_by_ip(ip).or_else(|| self.networking.services.node_by_pod_ip(ip))?;
+        self.nodes.find(node)
+    }
+}

@@ -1,0 +1,15 @@
+//! Persistent storage: the volumes that nodes mount, and their provisioner.
+
+use podlab_storage::{Provisioner, VolumeBackend};
+
+#[derive(Clone)]
+pub(crate) struct Storage {
+    pub(crate) provisioner: Provisioner,
+    pub(crate) volumes: VolumeBackend,
+}
+
+impl Storage {
+    pub(crate) fn new() -> Self {
+        Self { provisioner: Provisioner::new(), volumes: VolumeBackend::default() }
+    }
+}
