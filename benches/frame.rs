@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use crossterm::event::{Event, KeyCode, KeyEvent};
 use divan::Bencher;
+use podlab::cli::play::{Options, app};
 use podlab::engine::SimDuration;
 use podlab::scenario::Scenario;
 use podlab::scenario::load::load;
 use podlab::tui::app::App;
-use podlab::tui::run::{Options, app};
 use podlab::tui::theme::{Colours, Glyphs, Theme};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;

@@ -55,6 +55,7 @@
 //! # What is never here
 //! - No component calls another: they write objects, others notice by watch.
 //! - No wall clock, thread, environment or hash order below `session`; `.clippy.toml` makes them compile errors.
+//! - No terminal, disk or socket outside `cli` and `wire`.
 //! - No screen changes anything: drawing takes `&Session`.
 
 pub use podlab_apiserver as apiserver;
@@ -75,5 +76,20 @@ pub use podlab_scenario as scenario;
 pub use podlab_scheduler as scheduler;
 pub use podlab_session as session;
 pub use podlab_storage as storage;
-pub use podlab_tui as tui;
 pub use podlab_wire as wire;
+
+/// The app: keys in, frames out.
+pub mod tui {
+    pub use podlab_tui::*;
+
+    #[deprecated(note = "moved to `cli::event_loop` and `cli::play`")]
+    pub mod run {
+        pub use podlab_cli::event_loop::{InputSource as Hands, Keyboard, Next, run};
+        pub use podlab_cli::play::{Options, app};
+    }
+
+    #[deprecated(note = "moved to `cli::terminal`")]
+    pub mod terminal {
+        pub use podlab_cli::terminal::TerminalGuard as Screen;
+    }
+}

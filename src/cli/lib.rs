@@ -3,26 +3,31 @@
 //! Output for people by default, `-o json` for programs. What is wrong with the input goes to standard error, with what to
 //! do about it.
 //!
-//! Reading order: [`args`], [`failure`], [`sources`], then one file per command.
+//! Reading order: [`args`], [`failure`], [`sources`], then one file per command. What the app needs of a computer is here
+//! too: [`event_loop`], [`terminal`], [`progress_file`], [`local_host`].
 
 pub mod args;
 pub mod bench;
 pub mod completions;
 pub mod environment;
+pub mod event_loop;
 pub mod failure;
 pub mod fidelity;
+pub mod files;
 pub mod kubectl;
 pub mod lint;
 pub mod list;
 pub mod local_host;
 pub mod play;
 pub mod png;
+pub mod progress_file;
 pub mod proxies;
 pub mod run;
 pub mod serve;
 pub mod sh;
 pub mod shot;
 pub mod sources;
+pub mod terminal;
 pub mod test;
 pub mod timeline;
 pub mod trace;

@@ -1,6 +1,5 @@
 //! `podlab lint`: what is wrong with scenario files.
 
-use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -11,6 +10,7 @@ use podlab_scenario::lint::{Finding, Severity, lint_text};
 
 use super::args::{Format, Paths};
 use super::failure::Failure;
+use super::files::read_text;
 use super::{BAD_INPUT, sources};
 
 /// Returns 0 when no finding is an error.
@@ -43,7 +43,7 @@ pub(super) fn texts(paths: &[PathBuf]) -> Result<Vec<(String, String)>, Failure>
         return Ok(catalog::FILES.iter().map(|(file, text)| ((*file).to_owned(), (*text).to_owned())).collect());
     }
     let read = |path: PathBuf| {
-        let text = fs::read_to_string(&path).map_err(|error| Failure::input(format!("{}: {error}", path.display())))?;
+        let text = read_text(&path)?;
         Ok((path.display().to_string(), text))
     };
     sources::files(paths)?.into_iter().map(read).collect()

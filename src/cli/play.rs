@@ -1,15 +1,36 @@
 //! `podlab` and `podlab play`: the app.
 
-use std::io::IsTerminal;
+use std::io::{self, IsTerminal};
+use std::path::PathBuf;
+use std::sync::Arc;
 
-use podlab_scenario::Language;
-use podlab_tui::run::{Options, play as run_app};
+use podlab_scenario::{Language, Scenario};
+use podlab_session::ProgressStore;
+use podlab_tui::app::{App, Start};
+use podlab_tui::lesson_list::LessonList;
+use podlab_tui::locale::Locale;
 use podlab_tui::theme::Theme;
 
 use super::args;
+use super::event_loop::{Keyboard, run};
 use super::failure::Failure;
 use super::local_host::LocalHost;
+use super::progress_file::ProgressFile;
+use super::terminal::TerminalGuard;
 use super::{environment, sources};
+
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The seed of sessions.
+    pub seed: u64,
+    /// In thousandths of real time.
+    pub speed: u64,
+    /// `None` takes the language that was used last.
+    pub language: Option<Language>,
+    /// The path of `progress.json`; `None` keeps no progress.
+    pub progress: Option<PathBuf>,
+    pub theme: Theme,
+}
 
 /// Opens the app at home.
 ///
@@ -17,7 +38,7 @@ use super::{environment, sources};
 /// When there is no terminal.
 pub fn home(language: Option<Language>) -> Result<u8, Failure> {
     needs_terminal()?;
-    run_app(None, options(1, 1.0, language), Box::<LocalHost>::default(), false)?;
+    run_app(None, options(1, 1.0, language), false)?;
     Ok(0)
 }
 
@@ -31,8 +52,33 @@ pub fn play(args: &args::Play, language: Option<Language>) -> Result<u8, Failure
     }
     let scenario = sources::scenario(&args.scenario)?;
     needs_terminal()?;
-    run_app(Some(scenario), options(args.seed, args.speed, language), Box::<LocalHost>::default(), args.serve)?;
+    run_app(Some(scenario), options(args.seed, args.speed, language), args.serve)?;
     Ok(0)
+}
+
+fn run_app(scenario: Option<Arc<Scenario>>, options: Options, serve: bool) -> io::Result<()> {
+    let mut app = app(scenario, options)?.with_host(Box::<LocalHost>::default());
+    if serve {
+        app.serve();
+    }
+    let mut screen = TerminalGuard::take_over()?;
+    run(&mut app, screen.terminal(), &mut Keyboard::new())
+}
+
+/// Builds the app, before it has a terminal.
+///
+/// # Errors
+/// When the progress cannot be read or the scenario's cluster cannot be built.
+pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
+    let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
+    let lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
+    let locale = Locale::new(options.language.or(lesson_list.language()).unwrap_or_default());
+    let mut app = App::new(lesson_list, options.theme, locale, Start { seed: options.seed, speed: options.speed });
+    if let Some(scenario) = scenario {
+        app.open(scenario).map_err(io::Error::other)?;
+        app.settle();
+    }
+    Ok(app)
 }
 
 fn options(seed: u64, speed: f64, language: Option<Language>) -> Options {

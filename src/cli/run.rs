@@ -1,6 +1,5 @@
 //! `podlab run`: a scenario without the app.
 
-use std::fs;
 use std::io::Write;
 
 use serde_json::json;
@@ -14,6 +13,7 @@ use podlab_scenario::run::Run;
 use super::NOT_MET;
 use super::args::{self, Format};
 use super::failure::Failure;
+use super::files::read_text;
 use super::sources;
 use super::timeline::Timeline;
 
@@ -46,7 +46,7 @@ pub fn run(args: &args::Run, out: &mut dyn Write) -> Result<u8, Failure> {
 
 fn commands(args: &args::Run, scenario: &podlab_scenario::Scenario) -> Result<Vec<Command>, Failure> {
     if let Some(path) = &args.script {
-        let text = fs::read_to_string(path).map_err(|error| Failure::input(format!("{}: {error}", path.display())))?;
+        let text = read_text(path)?;
         return Command::parse_script(&text)
             .map_err(|error| Failure::input(format!("{}:{}: {error}", path.display(), error.line)));
     }

@@ -9,6 +9,7 @@ use podlab_session::script::{Script, ScriptEvent, TimedScriptEvent};
 use super::NOT_MET;
 use super::args::{self, Format};
 use super::failure::Failure;
+use super::files::read_text;
 
 /// Runs the script; the exit code is its own.
 ///
@@ -31,7 +32,7 @@ fn script(args: &args::Sh) -> Result<Script, Failure> {
     let (text, file, arguments) = match (&args.command, args.words.split_first()) {
         (Some(text), _) => (text.clone(), None, args.words.clone()),
         (None, Some((file, arguments))) => {
-            let text = std::fs::read_to_string(file).map_err(|error| Failure::input(format!("{file}: {error}")))?;
+            let text = read_text(file.as_ref())?;
             let name = std::path::Path::new(file).file_name().unwrap_or_default().to_string_lossy().into_owned();
             (text, Some(name), arguments.to_vec())
         }

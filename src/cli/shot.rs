@@ -1,8 +1,8 @@
 //! `podlab shot`: a screen as a picture.
 
-use std::fs;
 use std::io::Write;
-use std::path::Path;
+
+use anyhow::Context;
 
 use podlab_scenario::Language;
 use podlab_tui::picture;
@@ -12,7 +12,7 @@ use podlab_tui::theme::{Colours, Glyphs, Theme};
 use super::args;
 use super::failure::Failure;
 use super::png::png;
-use super::{environment, sources};
+use super::{environment, files, sources};
 
 /// Saves a screen.
 ///
@@ -45,20 +45,10 @@ pub fn shot(args: &args::Shot, language: Option<Language>, out: &mut dyn Write) 
         "png" => png(&picture::svg(&buffer))?,
         _ => picture::text(&buffer).into_bytes(),
     };
-    write_atomically(&args.output, &bytes)?;
+    files::write_atomically(&args.output, &bytes).with_context(|| args.output.display().to_string())?;
+    // A picture is for everyone to see.
+    #[cfg(unix)]
+    std::fs::set_permissions(&args.output, std::os::unix::fs::PermissionsExt::from_mode(0o644))?;
     writeln!(out, "{}", args.output.display())?;
     Ok(0)
-}
-
-/// First beside it, then in its place: a reader never sees half a picture.
-fn write_atomically(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let failed = |error: std::io::Error| Failure::input(format!("{}: {error}", path.display()));
-    let mut file = tempfile::NamedTempFile::new_in(folder).map_err(failed)?;
-    file.write_all(bytes).map_err(failed)?;
-    file.persist(path).map_err(|error| failed(error.error))?;
-    // A picture is for everyone to see, unlike what a temporary file usually holds.
-    #[cfg(unix)]
-    fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(0o644)).map_err(failed)?;
-    Ok(())
 }

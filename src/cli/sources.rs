@@ -8,6 +8,7 @@ use podlab_model::suggest;
 use podlab_scenario::{Scenario, catalog, load};
 
 use super::failure::Failure;
+use super::files::read_text;
 
 /// The scenario of that name, or in that file.
 ///
@@ -35,7 +36,7 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
 /// # Errors
 /// When the file cannot be read or does not load.
 pub fn from_file(path: &Path) -> Result<Arc<Scenario>, Failure> {
-    let text = fs::read_to_string(path).map_err(|error| Failure::input(format!("{}: {error}", path.display())))?;
+    let text = read_text(path)?;
     load(&path.display().to_string(), &text).map(Arc::new).map_err(Failure::input)
 }
 

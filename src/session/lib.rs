@@ -31,7 +31,7 @@ pub mod why;
 pub use inspect::{ContainerInspection, PodInspection};
 pub use pace::Pace;
 pub use pod_termination::{PodTermination, TerminationEvent};
-pub use progress::{Progress, ProgressError};
+pub use progress::{Progress, ProgressStore};
 pub use releases::{Release, ReleaseHistory, Version};
 pub use service_backends::{Backend, PortState, ServiceBackends, service_backends};
 pub use session::{Session, SessionError};

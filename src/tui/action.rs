@@ -1,6 +1,6 @@
 //! The actions that keys stand for, and the views.
 
-use crossterm::event::KeyEvent;
+use crate::event::KeyEvent;
 
 use podlab_model::Kind;
 

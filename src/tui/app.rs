@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crossterm::event::{Event, KeyCode, KeyEvent, KeyEventKind, MouseButton, MouseEvent, MouseEventKind};
 use ratatui::layout::Rect;
 
 use podlab_scenario::Scenario;
@@ -19,6 +18,7 @@ use super::screen::{self, Screen, ScreenName};
 use super::theme::{Meaning, Theme};
 use super::ui_command::{EditTarget, TimeCommand, UiCommand};
 use super::widget::top_bar;
+use crate::event::{Event, KeyCode, KeyEvent};
 
 pub struct App {
     pub(super) theme: Theme,
@@ -131,15 +131,17 @@ impl App {
         std::mem::take(&mut self.is_dirty)
     }
 
-    pub fn on(&mut self, event: Event) {
-        self.is_dirty = true;
-        match event {
-            Event::Key(key) if key.kind != KeyEventKind::Release => self.key(&key),
+    pub fn on(&mut self, event: impl Into<Event>) {
+        match event.into() {
+            Event::Key(key) => self.key(&key),
             Event::Paste(text) => self.dispatch(&Action::Paste(text)),
-            Event::Mouse(mouse) => self.mouse(mouse),
+            Event::Click { column, row } => self.click(column, row),
+            Event::ScrollUp => self.dispatch(&Action::Up),
+            Event::ScrollDown => self.dispatch(&Action::Down),
             Event::Resize(width, height) => self.area = Rect::new(0, 0, width, height),
-            _ => {}
+            Event::Ignored => return,
         }
+        self.is_dirty = true;
         self.settle();
     }
 
@@ -226,15 +228,6 @@ impl App {
         } else if (before, key.code) == (Some(KeyCode::Char('k')), KeyCode::Char('u')) && keymap::has_prompt(name) {
             // `k` and `u` in a row are the beginning of `kubectl`, typed before the prompt was opened.
             self.stack.push(Box::new(screen::prompt::Prompt::new("ku")));
-        }
-    }
-
-    fn mouse(&mut self, mouse: MouseEvent) {
-        match mouse.kind {
-            MouseEventKind::ScrollUp => self.dispatch(&Action::Up),
-            MouseEventKind::ScrollDown => self.dispatch(&Action::Down),
-            MouseEventKind::Down(MouseButton::Left) => self.click(mouse.column, mouse.row),
-            _ => {}
         }
     }
 

@@ -3,16 +3,11 @@
 //! The app itself opens no sockets and starts no processes. Its caller provides an implementation of [`HostServices`].
 
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 
 use podlab_session::Session;
 
 use super::app::App;
-use super::run::InputSource;
 use super::theme::Meaning;
-
-/// How often the API server is polled while nothing else happens.
-pub const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// What the app needs from the host: sockets and processes.
 pub trait HostServices {
@@ -44,13 +39,15 @@ pub trait ForegroundProcess {
     fn has_exited(&mut self) -> bool;
 }
 
-/// For tests and screenshots: no API server and no shell.
+const NO_HOST: &str = "Your own shell and kubectl need podlab in a terminal. Here, ; opens kubectl";
+
+/// For browsers, screenshots and tests: no API server and no shell.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NoHostServices;
 
 impl HostServices for NoHostServices {
     fn start_api_server(&mut self) -> Result<PathBuf, String> {
-        Err("there is no world outside of a picture".to_owned())
+        Err(NO_HOST.to_owned())
     }
 
     fn kubeconfig(&self) -> Option<&Path> {
@@ -64,7 +61,7 @@ impl HostServices for NoHostServices {
     fn close_connections(&mut self) {}
 
     fn start_shell(&mut self, _: &str) -> Result<Box<dyn ForegroundProcess>, String> {
-        Err("there is no shell in a picture".to_owned())
+        Err(NO_HOST.to_owned())
     }
 }
 
@@ -104,25 +101,23 @@ impl App {
         }
     }
 
-    pub(super) fn take_shell_request(&mut self) -> bool {
+    /// Whether the user has asked for a shell. The caller then releases the terminal and calls [`App::start_shell`].
+    pub fn take_shell_request(&mut self) -> bool {
         std::mem::take(&mut self.shell_requested)
     }
 
-    pub(super) fn run_shell(&mut self, input: &mut impl InputSource) {
-        let greeting = self.locale.text("shell-greeting");
-        match self.host.start_api_server().and_then(|_| self.host.start_shell(&greeting)) {
-            Ok(mut process) => self.run_until_exit(process.as_mut(), input),
-            Err(error) => self.notify(error, Meaning::Bad),
+    /// For callers that have no terminal to release.
+    pub fn refuse_shell_request(&mut self) {
+        if self.take_shell_request() {
+            self.notify(NO_HOST.to_owned(), Meaning::Bad);
         }
     }
 
-    /// Runs the session and answers the API until the process exits.
-    fn run_until_exit(&mut self, process: &mut dyn ForegroundProcess, input: &mut impl InputSource) {
-        while !process.has_exited() {
-            input.sleep(POLL_INTERVAL);
-            self.tick(input.elapsed());
-            self.handle_requests();
-        }
+    /// Starts the user's shell, or shows why it cannot.
+    pub fn start_shell(&mut self) -> Option<Box<dyn ForegroundProcess>> {
         self.is_dirty = true;
+        let greeting = self.locale.text("shell-greeting");
+        let started = self.host.start_api_server().and_then(|_| self.host.start_shell(&greeting));
+        started.map_err(|error| self.notify(error, Meaning::Bad)).ok()
     }
 }

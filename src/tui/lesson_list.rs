@@ -1,17 +1,16 @@
 //! The scenarios to choose from, with the progress of the learner.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 
-use podlab_scenario::{LoadError, Scenario, catalog};
-use podlab_session::{Lesson, Progress, ProgressError};
+use podlab_scenario::{Language, LoadError, Scenario, catalog};
+use podlab_session::{Lesson, Progress, ProgressStore};
 
 /// The scenarios to choose from, and the progress of the learner.
 pub struct LessonList {
     /// In the order of tracks and numbers.
     pub scenarios: Vec<Arc<Scenario>>,
     pub progress: Progress,
-    path: Option<PathBuf>,
+    store: Option<Box<dyn ProgressStore>>,
 }
 
 /// The scenarios with the same label `track`.
@@ -22,13 +21,27 @@ pub struct Track<'s> {
 }
 
 impl LessonList {
-    /// Reads the progress from `path`.
+    /// Without a store, progress is kept in memory only.
     ///
     /// # Errors
-    /// When the file of progress cannot be read or is not ours.
-    pub fn open(scenarios: Vec<Arc<Scenario>>, path: Option<PathBuf>) -> Result<Self, ProgressError> {
-        let progress = path.as_deref().map_or_else(|| Ok(Progress::default()), Progress::load)?;
-        Ok(Self { scenarios, progress, path })
+    /// When the store cannot be read.
+    pub fn open(scenarios: Vec<Arc<Scenario>>, store: Option<Box<dyn ProgressStore>>) -> Result<Self, String> {
+        let progress = store.as_ref().map_or_else(|| Ok(Progress::default()), |store| store.load())?;
+        Ok(Self { scenarios, progress, store })
+    }
+
+    /// The scenarios that come with podlab.
+    ///
+    /// # Errors
+    /// When the store cannot be read.
+    pub fn built_in(store: Option<Box<dyn ProgressStore>>) -> Result<Self, String> {
+        Self::open(catalog::all().expect("a test loads the built-in scenarios"), store)
+    }
+
+    /// The language that the learner chose last.
+    #[must_use]
+    pub fn language(&self) -> Option<Language> {
+        self.progress.language.as_deref().map(Language::from_tag)
     }
 
     /// The scenario without a lesson.
@@ -77,11 +90,8 @@ impl LessonList {
         self.progress != before
     }
 
-    /// Writes the progress to its file, if there is one.
-    ///
-    /// # Errors
-    /// When the disk says no.
-    pub fn save(&self) -> Result<(), ProgressError> {
-        self.path.as_deref().map_or(Ok(()), |path| self.progress.save(path))
+    /// Writes the progress to its store, if there is one.
+    pub fn save(&self) -> Result<(), String> {
+        self.store.as_ref().map_or(Ok(()), |store| store.save(&self.progress))
     }
 }

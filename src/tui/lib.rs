@@ -5,9 +5,9 @@
 //! `&self`: any instant of the past can be drawn.
 //!
 //! **Invariants.** Screens hold no state of the cluster and never change it. Keys become actions in one table, [`keymap`]. Nothing
-//! is shown by colour alone. However the app ends, the terminal is restored.
+//! is shown by colour alone. The crate uses no terminal, disk, socket, clock or thread: its caller has the event loop.
 //!
-//! Reading order: [`run`] (the event loop), [`app`], [`ui_command`] and [`execute`], [`frame`], [`action`], [`mod@keymap`],
+//! Reading order: [`event`], [`app`], [`ui_command`] and [`execute`], [`frame`], [`action`], [`mod@keymap`],
 //! [`screen_context`], [`active_session`], [`screen`], [`widget`]. What they use:
 //!
 //! | module | what it is |
@@ -18,7 +18,7 @@
 //! | [`status`] [`theme`] | from the status of an object to colour and sign |
 //! | [`locale`] [`explanation`] [`cause_sentence`] [`signal_outcome`] | texts in the user's language |
 //! | [`markdown`] [`markdown_table`] [`line_wrap`] [`story_commands`] [`completion`] | text of lessons and of the prompt |
-//! | [`terminal`] [`screenshot`](mod@screenshot) [`picture`] | where frames go |
+//! | [`screenshot`](mod@screenshot) [`picture`] | where frames go |
 
 pub mod action;
 pub mod active_session;
@@ -26,6 +26,7 @@ pub mod app;
 pub mod cause_sentence;
 pub mod completion;
 pub mod console;
+pub mod event;
 pub mod execute;
 pub mod explanation;
 pub mod frame;
@@ -39,20 +40,17 @@ pub mod markdown_table;
 pub mod notification;
 pub mod object_cache;
 pub mod picture;
-pub mod run;
 pub mod screen;
 pub mod screen_context;
 pub mod screenshot;
 pub mod signal_outcome;
 pub mod status;
 pub mod story_commands;
-pub mod terminal;
 pub mod theme;
 pub mod ui_command;
 pub mod widget;
 
 pub use app::App;
-pub use run::{Options, play};
 pub use screenshot::{Screenshot, ScreenshotError, screenshot};
 pub use ui_command::UiCommand;
 

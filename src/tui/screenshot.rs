@@ -1,20 +1,19 @@
-//! Renders a screen without a terminal: the real event loop, driven by a list of keys.
+//! Renders a screen without a terminal: the app, driven by a list of keys.
 
 use std::io;
 use std::sync::Arc;
-use std::time::Duration;
 
-use crossterm::event::{Event, KeyCode, KeyEvent, KeyModifiers};
-use ratatui::Terminal;
-use ratatui::backend::TestBackend;
 use ratatui::buffer::Buffer;
+use ratatui::layout::Rect;
 
 use podlab_engine::SimDuration;
 use podlab_scenario::{Language, Scenario};
 
-use super::app::App;
-use super::run::{InputSource, Next, Options, app, run};
+use super::app::{App, Start};
+use super::lesson_list::LessonList;
+use super::locale::Locale;
 use super::theme::Theme;
+use crate::event::{Event, KeyCode, KeyEvent, KeyModifiers};
 
 /// What to show in a screenshot.
 #[derive(Clone, Debug)]
@@ -48,24 +47,49 @@ pub enum ScreenshotError {
 /// When a key does not exist or the scenario's cluster cannot be built.
 pub fn screenshot(shot: Screenshot) -> Result<Buffer, ScreenshotError> {
     let keys = Keys::parse(&shot.keys)?;
-    let language = Some(shot.language);
-    let options = Options { seed: shot.seed, speed: 1_000, language, progress: None, theme: shot.theme };
-    let mut app = app(shot.scenario, options)?;
+    let lesson_list = LessonList::built_in(None).map_err(io::Error::other)?;
+    let mut app =
+        App::new(lesson_list, shot.theme, Locale::new(shot.language), Start { seed: shot.seed, speed: 1_000 });
+    if let Some(scenario) = shot.scenario {
+        app.open(scenario).map_err(io::Error::other)?;
+    }
     if let Some(session) = app.session_mut() {
         session.run_for(shot.at);
         session.pace_mut().pause();
     }
     app.settle();
-    run_keys(&mut app, keys, shot.size).map_err(ScreenshotError::Io)
+    Ok(run_keys(&mut app, keys, shot.size))
 }
 
-/// Runs the event loop with these keys and returns the last frame.
-pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> io::Result<Buffer> {
-    let mut terminal = Terminal::new(TestBackend::new(width, height)).map_err(io::Error::other)?;
-    let mut input = ScriptedInput { keys: keys.0.into_iter(), elapsed: 0 };
+/// A waiting time is simulated in steps of this length.
+const WAIT_STEP_MICROS: u64 = 50_000;
+
+/// Presses the keys and returns the last frame. Wall time passes only during `wait:`.
+pub fn run_keys(app: &mut App, keys: Keys, (width, height): (u16, u16)) -> Buffer {
+    let area = Rect::new(0, 0, width, height);
+    let draw = |app: &mut App| {
+        let mut buffer = Buffer::empty(area);
+        app.draw(area, &mut buffer);
+        buffer
+    };
     app.on(Event::Resize(width, height));
-    run(app, &mut terminal, &mut input)?;
-    Ok(terminal.backend().buffer().clone())
+    let mut frame = draw(app);
+    for step in keys.0 {
+        match step {
+            KeyStep::Key(key) => app.on(Event::Key(key)),
+            KeyStep::Wait(span) => {
+                (0..span.as_micros() / WAIT_STEP_MICROS).for_each(|_| app.tick(WAIT_STEP_MICROS));
+                app.tick(span.as_micros() % WAIT_STEP_MICROS);
+            }
+        }
+        app.refuse_shell_request();
+        if app.is_over() {
+            break;
+        }
+        // The editor scrolls while it is drawn, so every key gets its frame.
+        frame = draw(app);
+    }
+    frame
 }
 
 /// A list of keys and waiting times.
@@ -138,43 +162,6 @@ fn step(word: &str) -> Option<KeyStep> {
 fn single_char(word: &str) -> Option<char> {
     let mut letters = word.chars();
     letters.next().filter(|_| letters.next().is_none())
-}
-
-/// Keys from a list. Wall time passes only during `wait:`.
-struct ScriptedInput {
-    keys: std::vec::IntoIter<KeyStep>,
-    elapsed: u64,
-}
-
-/// A waiting time is simulated in steps of this length.
-const WAIT_STEP_MICROS: u64 = 50_000;
-
-impl InputSource for ScriptedInput {
-    fn next(&mut self, _patience: Option<Duration>) -> io::Result<Next> {
-        let Some(step) = self.keys.as_slice().first().cloned() else { return Ok(Next::End) };
-        match step {
-            KeyStep::Wait(span) if span > SimDuration::ZERO => {
-                let chunk = span.as_micros().min(WAIT_STEP_MICROS);
-                self.elapsed += chunk;
-                let left = SimDuration::from_micros(span.as_micros() - chunk);
-                let rest: Vec<KeyStep> = self.keys.as_slice()[1..].to_vec();
-                self.keys = [KeyStep::Wait(left)].into_iter().chain(rest).collect::<Vec<_>>().into_iter();
-                Ok(Next::Nothing)
-            }
-            KeyStep::Wait(_) => {
-                self.keys.next();
-                Ok(Next::Nothing)
-            }
-            KeyStep::Key(key) => {
-                self.keys.next();
-                Ok(Next::Event(Event::Key(key)))
-            }
-        }
-    }
-
-    fn elapsed(&mut self) -> u64 {
-        std::mem::take(&mut self.elapsed)
-    }
 }
 
 #[cfg(test)]

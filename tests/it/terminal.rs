@@ -7,8 +7,9 @@ use std::time::Duration;
 use portable_pty::{CommandBuilder, PtySize, native_pty_system};
 use vt100::{MouseProtocolMode, Parser};
 
-use podlab::tui::run::{InputSource, Keyboard, Next, Options, app, run};
-use podlab::tui::terminal::TerminalGuard;
+use podlab::cli::event_loop::{InputSource, Keyboard, Next, run};
+use podlab::cli::play::{Options, app};
+use podlab::cli::terminal::TerminalGuard;
 use podlab::tui::theme::Theme;
 
 /// What the shell had on the screen before the app came.

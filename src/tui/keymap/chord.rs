@@ -1,6 +1,6 @@
 //! A key with its modifiers, and its name in hints.
 
-use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
+use crate::event::{KeyCode, KeyEvent};
 
 /// A key with its modifiers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ pub enum Ctrl {
 impl Chord {
     #[must_use]
     pub fn of(event: &KeyEvent) -> Self {
-        let ctrl = if event.modifiers.contains(KeyModifiers::CONTROL) { Ctrl::Held } else { Ctrl::Free };
+        let ctrl = if event.modifiers.ctrl { Ctrl::Held } else { Ctrl::Free };
         Self { code: event.code, ctrl }
     }
 

@@ -1,10 +1,9 @@
 //! An entry of the keymap: a key, its action, and the screens where it applies.
 
-use crossterm::event::KeyCode;
-
 use super::chord::{Chord, Ctrl};
 use super::screen_groups::is_list;
 use crate::action::Action;
+use crate::event::KeyCode;
 use crate::screen::ScreenName;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

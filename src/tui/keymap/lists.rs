@@ -1,11 +1,10 @@
 //! Keys of home, the lesson, texts and dialogs, and the keys that move over lines.
 
-use crossterm::event::KeyCode;
-
 use super::chord::{key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::FRONT;
 use crate::action::Action;
+use crate::event::KeyCode;
 use crate::screen::ScreenName as S;
 
 pub(super) fn home() -> Vec<Entry> {

@@ -1,10 +1,9 @@
 //! Keys for the selected object, and keys of tables.
 
-use crossterm::event::KeyCode;
-
 use super::chord::{ctrl, key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use crate::action::Action;
+use crate::event::KeyCode;
 use crate::screen::ScreenName as S;
 
 pub(super) fn objects() -> Vec<Entry> {

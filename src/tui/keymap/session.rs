@@ -1,11 +1,10 @@
 //! Keys of all screens of a session: other views, the prompt, faults, and time.
 
-use crossterm::event::KeyCode;
-
 use super::chord::{key, letter};
 use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::{BASES, OBJECTS};
 use crate::action::{Action, View};
+use crate::event::KeyCode;
 
 pub(super) fn session() -> Vec<Entry> {
     let scope = Scope::Session;

@@ -1,11 +1,10 @@
 //! All entries of the keymap, and queries by screen.
 
-use crossterm::event::KeyEvent;
-
 use super::chord::{Chord, ctrl, letter};
 use super::entry::{Entry, Scope, entry};
 use super::{lists, objects, session, typing};
 use crate::action::Action;
+use crate::event::KeyEvent;
 use crate::screen::ScreenName;
 
 #[must_use]

@@ -1,11 +1,10 @@
 //! Keys of screens that take text.
 
-use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
-
 use super::chord::{ctrl, key};
 use super::entry::{Entry, Scope, entry, risky};
 use super::screen_groups::TYPED;
 use crate::action::Action;
+use crate::event::{KeyCode, KeyEvent, KeyModifiers};
 use crate::screen::ScreenName as S;
 
 /// A key that the text area handles itself.

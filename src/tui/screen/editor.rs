@@ -1,13 +1,13 @@
 //! The text editor, for `kubectl edit` and the learner's files.
 
-use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::widgets::Widget;
-use ratatui_textarea::{CursorMove, DataCursor, TextArea, WrapMode};
+use ratatui_textarea::{CursorMove, DataCursor, Input, Key, TextArea, WrapMode};
 
 use super::{Cover, Screen, ScreenName};
 use crate::action::Action;
+use crate::event::{KeyCode, KeyEvent};
 use crate::screen_context::ScreenContext;
 use crate::theme::{Meaning, Theme};
 use crate::ui_command::{EditResult, EditTarget, UiCommand};
@@ -83,12 +83,12 @@ impl Editor {
     }
 
     fn key(&mut self, key: &KeyEvent) {
-        let is_ctrl = key.modifiers.contains(KeyModifiers::CONTROL);
+        let is_ctrl = key.modifiers.ctrl;
         match key.code {
             KeyCode::Char('k') if is_ctrl => self.cut_line(),
             KeyCode::Enter => {
                 let indentation = self.indentation();
-                self.area.input(*key);
+                self.area.input(text_area_input(key));
                 self.area.insert_str(indentation);
             }
             _ => {
@@ -101,7 +101,7 @@ impl Editor {
                 {
                     self.area.delete_char();
                 }
-                self.area.input(*key);
+                self.area.input(text_area_input(key));
             }
         }
     }
@@ -153,6 +153,26 @@ impl Editor {
         }
         vec![UiCommand::Handled]
     }
+}
+
+fn text_area_input(event: &KeyEvent) -> Input {
+    let key = match event.code {
+        KeyCode::Char(letter) => Key::Char(letter),
+        KeyCode::Enter => Key::Enter,
+        KeyCode::Esc => Key::Esc,
+        KeyCode::Tab => Key::Tab,
+        KeyCode::Backspace => Key::Backspace,
+        KeyCode::Delete => Key::Delete,
+        KeyCode::Up => Key::Up,
+        KeyCode::Down => Key::Down,
+        KeyCode::Left => Key::Left,
+        KeyCode::Right => Key::Right,
+        KeyCode::Home => Key::Home,
+        KeyCode::End => Key::End,
+        KeyCode::PageUp => Key::PageUp,
+        KeyCode::PageDown => Key::PageDown,
+    };
+    Input { key, ctrl: event.modifiers.ctrl, alt: event.modifiers.alt, shift: event.modifiers.shift }
 }
 
 /// The lines of an object for `kubectl edit`, with its leading comments wrapped. kubectl ignores those comments.

@@ -1,6 +1,5 @@
 //! The kubectl prompt: a pane below the cluster, with history, completion and streamed output.
 
-use crossterm::event::KeyCode;
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::text::{Line, Span};
@@ -10,6 +9,7 @@ use super::{Cover, Screen, ScreenName, terminal_io};
 use crate::action::Action;
 use crate::completion;
 use crate::console::{Console, ConsoleOutput};
+use crate::event::KeyCode;
 use crate::screen_context::ScreenContext;
 use crate::story_commands;
 use crate::theme::Meaning;

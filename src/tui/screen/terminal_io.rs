@@ -1,8 +1,7 @@
 //! The terminal of a shell in a container: converts keys to bytes, and output to lines.
 
-use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
-
 use crate::action::Action;
+use crate::event::{KeyCode, KeyEvent};
 use crate::widget::terminal_buffer::TerminalBuffer;
 use crate::widget::text;
 
@@ -25,7 +24,7 @@ pub fn bytes(action: &Action) -> Option<Vec<u8>> {
 
 fn key_bytes(key: &KeyEvent) -> Option<Vec<u8>> {
     Some(match key.code {
-        KeyCode::Char(letter) if key.modifiers.contains(KeyModifiers::CONTROL) => {
+        KeyCode::Char(letter) if key.modifiers.ctrl => {
             vec![u8::try_from(letter).ok()? & 0x1f]
         }
         KeyCode::Char(letter) => letter.to_string().into_bytes(),

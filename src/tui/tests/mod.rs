@@ -1,4 +1,4 @@
-//! Tests of the app through its event loop: keys in, frames out. Time is simulated, so a frame is the same on every machine.
+//! Tests of the app: keys in, frames out. Time is simulated, so a frame is the same on every machine.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -47,7 +47,7 @@ fn sandbox(theme: Theme, language: Language) -> App {
 }
 
 fn frame(app: &mut App, keys: &str, size: (u16, u16)) -> Buffer {
-    run_keys(app, Keys::parse(keys).unwrap(), size).unwrap()
+    run_keys(app, Keys::parse(keys).unwrap(), size)
 }
 
 fn seen(keys: &str, size: (u16, u16)) -> String {

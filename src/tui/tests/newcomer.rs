@@ -2,9 +2,8 @@
 
 use std::sync::OnceLock;
 
-use crossterm::event::Event;
-
 use super::{LARGE, SMALL, app, frame, plain, sandbox, seen};
+use crate::event::Event;
 use crate::picture;
 use podlab_scenario::{Language, catalog};
 use podlab_session::Session;

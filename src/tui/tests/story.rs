@@ -78,10 +78,10 @@ fn seen(keys: &str, size: (u16, u16)) -> String {
 
 #[test]
 fn home_remembers_which_lesson_was_played_last() {
-    let folder = tempfile::tempdir().unwrap();
+    let store = podlab_session::progress::MemoryStore::default();
     let lesson_list = || {
         let lessons = ["one-roof", "hello-pod", "naked-pod"].map(|name| catalog::find(name).unwrap().unwrap());
-        LessonList::open(lessons.to_vec(), Some(folder.path().join("progress.json"))).unwrap()
+        LessonList::open(lessons.to_vec(), Some(Box::new(store.clone()))).unwrap()
     };
     let seen = |lesson_list: LessonList, keys: &str| {
         let mut app = App::new(lesson_list, plain(), Locale::new(Language::English), Start { seed: 1, speed: 1_000 });

@@ -1,6 +1,6 @@
 //! A line of text that the user edits.
 
-use crossterm::event::{KeyCode, KeyEvent, KeyModifiers};
+use crate::event::{KeyCode, KeyEvent};
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
 
@@ -57,7 +57,7 @@ impl Input {
 
     /// Handles a key; returns whether the text has changed.
     pub fn key(&mut self, key: &KeyEvent) -> bool {
-        let is_ctrl = key.modifiers.contains(KeyModifiers::CONTROL);
+        let is_ctrl = key.modifiers.ctrl;
         match key.code {
             KeyCode::Char('a') if is_ctrl => self.cursor = 0,
             KeyCode::Char('e') if is_ctrl => self.cursor = self.graphemes.len(),
@@ -143,6 +143,7 @@ impl Input {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::event::KeyModifiers;
 
     #[test]
     fn the_line_scrolls_with_the_cursor_and_counts_wide_characters_twice() {

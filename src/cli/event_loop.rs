@@ -1,43 +1,25 @@
 //! The event loop: waits for an event or the next frame, updates the app, draws. While time is paused it only waits for events.
 
 use std::io;
-use std::path::PathBuf;
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crossterm::event::{self, Event};
 use ratatui::Terminal;
 use ratatui::backend::Backend;
 
-use podlab_scenario::{Language, Scenario, catalog};
+use podlab_tui::App;
 
-use super::app::{App, Start};
-use super::host_services::{HostServices, POLL_INTERVAL};
-use super::lesson_list::LessonList;
-use super::locale::Locale;
-use super::terminal::{self, TerminalGuard};
-use super::theme::Theme;
+use super::terminal;
 
 /// Time between two frames while the simulation runs: thirty a second.
 const FRAME: Duration = Duration::from_millis(33);
 /// The longest wall time that one frame simulates. On a slow machine the simulation falls behind, and keys still work.
 const FRAME_TIME_MAX_MICROS: u64 = 100_000;
 
+/// How often the API server is polled while nothing else happens.
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 /// The largest number of events between two frames.
 const EVENTS_PER_FRAME_MAX: usize = 500;
-
-#[derive(Clone, Debug)]
-pub struct Options {
-    /// The seed of sessions.
-    pub seed: u64,
-    /// In thousandths of real time.
-    pub speed: u64,
-    /// `None` takes the language that was used last.
-    pub language: Option<Language>,
-    /// The path of `progress.json`; `None` keeps no progress.
-    pub progress: Option<PathBuf>,
-    pub theme: Theme,
-}
 
 /// The result of waiting for an event.
 #[derive(Debug)]
@@ -53,16 +35,10 @@ pub enum Next {
 /// A source of terminal events and wall time: the real terminal, or a script.
 pub trait InputSource {
     /// Waits for an event, at most as long as `timeout`; without one, forever.
-    ///
-    /// # Errors
-    /// When the terminal is gone.
     fn next(&mut self, timeout: Option<Duration>) -> io::Result<Next>;
 
     /// An event that has already arrived. All of them are handled before the next frame, so that fast typing does not wait for
     /// frames.
-    ///
-    /// # Errors
-    /// When the terminal is gone.
     fn pending_event(&mut self) -> io::Result<Option<Event>> {
         Ok(None)
     }
@@ -73,17 +49,11 @@ pub trait InputSource {
     fn sleep(&mut self, _span: Duration) {}
 
     /// Restores the terminal for another process.
-    ///
-    /// # Errors
-    /// When the terminal is gone.
     fn release_terminal(&mut self) -> io::Result<()> {
         Ok(())
     }
 
     /// Takes the terminal over again.
-    ///
-    /// # Errors
-    /// When the terminal is gone.
     fn reclaim_terminal(&mut self) -> io::Result<()> {
         Ok(())
     }
@@ -100,9 +70,6 @@ impl Keyboard {
         Self { last: now() }
     }
 }
-
-/// The old name of the trait. A `use` cannot be marked as deprecated.
-pub use InputSource as Hands;
 
 impl Default for Keyboard {
     fn default() -> Self {
@@ -195,7 +162,13 @@ where
     B::Error: Send + Sync + 'static,
 {
     input.release_terminal()?;
-    app.run_shell(input);
+    if let Some(mut shell) = app.start_shell() {
+        while !shell.has_exited() {
+            input.sleep(POLL_INTERVAL);
+            app.tick(input.elapsed());
+            app.handle_requests();
+        }
+    }
     input.reclaim_terminal()?;
     terminal.clear().map_err(io::Error::other)
 }
@@ -211,39 +184,4 @@ where
         }
     });
     drawn.map(|_| ()).map_err(io::Error::other)
-}
-
-/// Runs the app on the terminal, with the home screen or in `scenario`.
-///
-/// # Errors
-/// When there is no terminal, the progress cannot be read, or the scenario's cluster cannot be built.
-pub fn play(
-    scenario: Option<Arc<Scenario>>,
-    options: Options,
-    host: Box<dyn HostServices>,
-    serve: bool,
-) -> io::Result<()> {
-    let mut app = app(scenario, options)?.with_host(host);
-    if serve {
-        app.serve();
-    }
-    let mut screen = TerminalGuard::take_over()?;
-    run(&mut app, screen.terminal(), &mut Keyboard::new())
-}
-
-/// Builds the app, before it has a terminal.
-///
-/// # Errors
-/// When the progress cannot be read or the scenario's cluster cannot be built.
-pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
-    let scenarios = catalog::all().map_err(io::Error::other)?;
-    let lesson_list = LessonList::open(scenarios, options.progress).map_err(io::Error::other)?;
-    let last = lesson_list.progress.language.as_deref().map(Language::from_tag);
-    let locale = Locale::new(options.language.or(last).unwrap_or_default());
-    let mut app = App::new(lesson_list, options.theme, locale, Start { seed: options.seed, speed: options.speed });
-    if let Some(scenario) = scenario {
-        app.open(scenario).map_err(io::Error::other)?;
-        app.settle();
-    }
-    Ok(app)
 }

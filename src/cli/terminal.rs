@@ -35,22 +35,7 @@ impl TerminalGuard {
     pub fn terminal(&mut self) -> &mut Terminal<CrosstermBackend<Stdout>> {
         &mut self.terminal
     }
-
-    /// Restores the terminal for another program and takes it over again afterwards.
-    ///
-    /// # Errors
-    /// When the terminal cannot be taken back.
-    pub fn lend<T>(&mut self, something: impl FnOnce() -> T) -> io::Result<T> {
-        restore();
-        let result = something();
-        enter()?;
-        self.terminal.clear()?;
-        Ok(result)
-    }
 }
-
-#[deprecated(note = "renamed to `TerminalGuard`")]
-pub type Screen = TerminalGuard;
 
 impl Drop for TerminalGuard {
     fn drop(&mut self) {

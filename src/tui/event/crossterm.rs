@@ -1,0 +1,52 @@
+//! Converts the events of crossterm, the library that reads a real terminal.
+
+use crossterm::event::{self as source, KeyEventKind, MouseButton, MouseEventKind};
+
+use super::{Event, KeyCode, KeyEvent, KeyModifiers};
+
+impl From<source::Event> for Event {
+    fn from(event: source::Event) -> Self {
+        match event {
+            source::Event::Key(key) if key.kind != KeyEventKind::Release => {
+                key_event(key).map_or(Self::Ignored, Self::Key)
+            }
+            source::Event::Paste(text) => Self::Paste(text),
+            source::Event::Mouse(mouse) => match mouse.kind {
+                MouseEventKind::ScrollUp => Self::ScrollUp,
+                MouseEventKind::ScrollDown => Self::ScrollDown,
+                MouseEventKind::Down(MouseButton::Left) => Self::Click { column: mouse.column, row: mouse.row },
+                _ => Self::Ignored,
+            },
+            source::Event::Resize(columns, rows) => Self::Resize(columns, rows),
+            _ => Self::Ignored,
+        }
+    }
+}
+
+fn key_event(key: source::KeyEvent) -> Option<KeyEvent> {
+    let code = match key.code {
+        source::KeyCode::Char(letter) => KeyCode::Char(letter),
+        source::KeyCode::Enter => KeyCode::Enter,
+        source::KeyCode::Esc => KeyCode::Esc,
+        source::KeyCode::Tab => KeyCode::Tab,
+        source::KeyCode::Backspace => KeyCode::Backspace,
+        source::KeyCode::Delete => KeyCode::Delete,
+        source::KeyCode::Up => KeyCode::Up,
+        source::KeyCode::Down => KeyCode::Down,
+        source::KeyCode::Left => KeyCode::Left,
+        source::KeyCode::Right => KeyCode::Right,
+        source::KeyCode::Home => KeyCode::Home,
+        source::KeyCode::End => KeyCode::End,
+        source::KeyCode::PageUp => KeyCode::PageUp,
+        source::KeyCode::PageDown => KeyCode::PageDown,
+        _ => return None,
+    };
+    let modifiers = KeyModifiers {
+        ctrl: key.modifiers.contains(source::KeyModifiers::CONTROL),
+        alt: key.modifiers.contains(source::KeyModifiers::ALT),
+        shift: key.modifiers.contains(source::KeyModifiers::SHIFT),
+    };
+    // Windows reports AltGr as ctrl and alt. Many keyboards need it for `[`, `{` and `|`.
+    let is_alt_gr = cfg!(windows) && modifiers.ctrl && modifiers.alt && matches!(code, KeyCode::Char(_));
+    Some(KeyEvent::new(code, if is_alt_gr { KeyModifiers::NONE } else { modifiers }))
+}
