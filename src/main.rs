@@ -7,7 +7,18 @@ use std::process::ExitCode;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-fn main() -> ExitCode {
+/// The limits on nesting in scripts and expressions assume the stack of Linux and macOS. Windows gives the main thread 1 MiB.
+const STACK_BYTES: usize = 8 << 20;
+
+fn main() -> io::Result<ExitCode> {
+    if !cfg!(windows) {
+        return Ok(run());
+    }
+    let thread = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(run)?;
+    Ok(thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+}
+
+fn run() -> ExitCode {
     let mut out = BufWriter::new(io::stdout().lock());
     let code = podlab::cli::main(std::env::args_os(), &mut out, &mut io::stderr());
     // A closed pipe is not an error.

@@ -43,3 +43,10 @@ pub fn progress_file() -> Option<PathBuf> {
     let names = AppStrategyArgs { top_level_domain: "dev".into(), author: "podlab".into(), app_name: "podlab".into() };
     choose_app_strategy(names).ok().map(|folders| folders.data_dir().join("progress.json"))
 }
+
+/// The user's shell.
+#[must_use]
+pub fn shell() -> String {
+    let default = if cfg!(windows) { "powershell.exe" } else { "/bin/sh" };
+    variable("SHELL").filter(|shell| !shell.is_empty()).unwrap_or_else(|| default.to_owned())
+}

@@ -67,7 +67,7 @@ fn stdin(line: &[String]) -> Result<Option<String>, Failure> {
 }
 
 /// A word as a shell would have to write it.
-fn quoted(word: &str) -> String {
+pub(super) fn quoted(word: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./=:,@%+".contains(&byte);
     if !word.is_empty() && word.bytes().all(is_plain) {
         word.to_owned()

@@ -17,6 +17,7 @@ use podlab_wire::{bare, kubeconfig, serving, session_channel};
 
 use super::args;
 use super::failure::Failure;
+use super::kubectl::quoted;
 use super::{environment, sources};
 
 /// The clock of a served cluster starts this long before the real time, so that the two agree once it has booted.
@@ -44,7 +45,7 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     })?;
     // `ready` comes first: whoever waits for that line may read no further.
     writeln!(out, "ready")?;
-    writeln!(out, "export KUBECONFIG={}", shell_word(&path))?;
+    writeln!(out, "{}", export_command(&path))?;
     out.flush()?;
     let stop = Arc::new(AtomicBool::new(false));
     stop_on_signal(&stop)?;
@@ -114,26 +115,34 @@ fn reachable(address: SocketAddr) -> SocketAddr {
     if address.ip().is_unspecified() { SocketAddr::new(loopback, address.port()) } else { address }
 }
 
-fn shell_word(path: &Path) -> String {
+/// The line that sets `KUBECONFIG`: for PowerShell on Windows, else for a POSIX shell.
+fn export_command(path: &Path) -> String {
     let text = path.display().to_string();
-    let is_plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_./".contains(&byte));
-    if is_plain { text } else { format!("'{}'", text.replace('\'', "'\\''")) }
+    if cfg!(windows) {
+        format!("$env:KUBECONFIG = '{}'", text.replace('\'', "''"))
+    } else {
+        format!("export KUBECONFIG={}", quoted(&text))
+    }
 }
 
-/// SIGTERM, SIGINT and the end of the terminal stop the server.
 fn stop_on_signal(stop: &Arc<AtomicBool>) -> Result<(), Failure> {
-    use tokio::signal::unix::{SignalKind, signal};
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let stop = Arc::clone(stop);
     spawn("podlab-signals", move || {
-        runtime.block_on(async {
-            let (Ok(mut term), Ok(mut int)) = (signal(SignalKind::terminate()), signal(SignalKind::interrupt())) else {
-                return;
-            };
-            tokio::select! { _ = term.recv() => {}, _ = int.recv() => {} }
+        // Without a handler, the signal ends the process by itself.
+        if runtime.block_on(termination_signal()).is_ok() {
             stop.store(true, Ordering::Relaxed);
-        });
+        }
     })
+}
+
+/// Waits for Ctrl-C, for SIGTERM on Unix, or for the console to be closed on Windows.
+async fn termination_signal() -> std::io::Result<()> {
+    #[cfg(unix)]
+    let mut terminate = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
+    #[cfg(windows)]
+    let mut terminate = tokio::signal::windows::ctrl_close()?;
+    tokio::select! { _ = terminate.recv() => Ok(()), result = tokio::signal::ctrl_c() => result }
 }
 
 /// Faults come in as lines: `node-down node-1`.

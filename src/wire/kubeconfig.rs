@@ -33,10 +33,20 @@ pub fn text(identity: &Identity, server: &str) -> String {
 pub fn write(path: &Path, text: &str) -> io::Result<()> {
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
     std::fs::create_dir_all(folder)?;
-    // Temporary files are made for their owner only, mode 0600.
+    // On Unix, temporary files are made for their owner only, mode 0600.
     let mut file = tempfile::NamedTempFile::new_in(folder)?;
+    #[cfg(windows)]
+    restrict_to_owner(file.path())?;
     file.write_all(text.as_bytes())?;
     file.as_file().sync_all()?;
     file.persist(path).map_err(|error| error.error)?;
     Ok(())
+}
+
+/// Replaces the rights that a file inherits from its folder. `S-1-3-4` is the well-known SID of a file's owner.
+#[cfg(windows)]
+fn restrict_to_owner(path: &Path) -> io::Result<()> {
+    let output =
+        std::process::Command::new("icacls").arg(path).args(["/inheritance:r", "/grant:r", "*S-1-3-4:F"]).output()?;
+    if output.status.success() { Ok(()) } else { Err(io::Error::other("icacls cannot restrict the file to its owner")) }
 }
