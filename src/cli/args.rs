@@ -54,6 +54,8 @@ pub enum Command {
     Fidelity(List),
     /// Measure: nodes and Pods from apply to all Running
     Bench(Bench),
+    /// Print the manual page: podlab man | man -l -
+    Man,
     /// Print the completion script of a shell
     Completions {
         /// Which shell.

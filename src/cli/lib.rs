@@ -18,6 +18,7 @@ pub mod kubectl;
 pub mod lint;
 pub mod list;
 pub mod local_host;
+pub mod man;
 pub mod play;
 pub mod png;
 pub mod progress_file;
@@ -94,6 +95,7 @@ fn dispatch(arguments: Arguments, out: &mut dyn Write) -> Result<u8, Failure> {
         Some(Command::Sh(args)) => sh::sh(&args, out),
         Some(Command::Fidelity(args)) => fidelity::fidelity(&args, out),
         Some(Command::Bench(args)) => bench::bench(&args, out),
+        Some(Command::Man) => Ok(man::man(out).map(|()| 0)?),
         Some(Command::Completions { shell }) => {
             completions::completions(shell, out);
             Ok(0)

@@ -1,0 +1,44 @@
+//! `podlab man`: the manual page, in roff.
+
+use std::io::{self, Write};
+
+use clap::CommandFactory;
+use clap_mangen::Man;
+
+use super::args::Arguments;
+
+const LAST_SECTIONS: &str = r#".SH "EXIT STATUS"
+0 when done, 1 when a goal is not reached or a check fails, 2 when the input cannot be used.
+.SH ENVIRONMENT
+.TP
+.B PODLAB_DATA
+The folder of progress.json, instead of the user's data folder.
+.TP
+.B PODLAB_ASCII
+Draw with ASCII characters only.
+.TP
+.B NO_COLOR
+Draw without colours.
+"#;
+
+/// One page with a section for each command. clap_mangen alone would refer to a page of each.
+pub fn man(out: &mut dyn Write) -> io::Result<()> {
+    let mut program = Arguments::command().disable_help_subcommand(true);
+    program.build();
+    let page = Man::new(program.clone());
+    page.render_title(out)?;
+    page.render_name_section(out)?;
+    page.render_synopsis_section(out)?;
+    page.render_options_section(out)?;
+    for command in program.get_subcommands() {
+        let (page, mut sections) = (Man::new(command.clone()), Vec::new());
+        page.render_synopsis_section(&mut sections)?;
+        page.render_description_section(&mut sections)?;
+        page.render_options_section(&mut sections)?;
+        writeln!(out, ".SH \"PODLAB {}\"", command.get_name().to_uppercase())?;
+        for line in String::from_utf8_lossy(&sections).lines() {
+            writeln!(out, "{}", if line.starts_with(".SH") { ".PP" } else { line })?;
+        }
+    }
+    out.write_all(LAST_SECTIONS.as_bytes())
+}
