@@ -48,9 +48,8 @@ jobs:
       - name: Install what only Linux needs
         if: matrix.script == 'linux'
         run: |
-          rustup target add "$(uname -m)-unknown-linux-musl"
           sudo apt-get update -qq
-          sudo apt-get install -y -qq musl-tools fonts-dejavu-core
+          sudo apt-get install -y -qq fonts-dejavu-core
       - name: Install the tools of the scripts
         run: |
           "$(command -v python3 || command -v python)" -m venv "$RUNNER_TEMP/tools"
