@@ -11,22 +11,6 @@ use super::spec::TimelineEntry;
 
 /// The first number of kubectl invocations that belong to the timeline.
 const TIMELINE_INVOCATIONS: u64 = 1 << 41;
-/// A due entry is submitted at the next evaluation of the lesson, at most this much later.
-const MAX_DELAY: SimDuration = SimDuration::from_millis(200);
-
-/// Whether an input, given `since` after the arrival, came from the timeline of the scenario and not from the learner.
-#[must_use]
-pub fn is_from_timeline(input: &Input, since: SimDuration, scenario: &Scenario) -> bool {
-    match input {
-        Input::Kubectl { invocation, .. } => *invocation >= TIMELINE_INVOCATIONS,
-        Input::Fault(fault) => {
-            scenario.spec().timeline.iter().any(|entry| {
-                entry.fault.as_ref() == Some(fault) && (entry.at.0..=entry.at.0 + MAX_DELAY).contains(&since)
-            })
-        }
-        _ => false,
-    }
-}
 
 #[derive(Clone, Debug)]
 pub struct Timeline {
@@ -67,18 +51,4 @@ fn inputs_of(entry: &TimelineEntry, number: u64, scenario: &Scenario) -> Vec<Inp
     let applied = applied.map(|(offset, object)| kubectl(offset, "apply -f -", Some(yaml::write(object))));
     let run = entry.run.iter().enumerate().map(|(offset, line)| kubectl(entry.apply.len() + offset, line, None));
     fault.into_iter().chain(applied).chain(run).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::catalog;
-
-    #[test]
-    fn a_fault_is_the_scenarios_own_when_it_is_due() {
-        let scenario = catalog::find("message-trace").unwrap().unwrap();
-        let fault = scenario.spec().timeline[0].fault.clone().map(Input::Fault).unwrap();
-        let seconds = [0, 1, 5].map(SimDuration::from_secs);
-        assert_eq!(seconds.map(|since| is_from_timeline(&fault, since, &scenario)), [false, true, false]);
-    }
 }

@@ -6,9 +6,11 @@
 //! **Invariants.** A session is `(scenario, seed, journal)`: opening the same three again gives the same history. Viewing
 //! the past changes nothing; rewinding truncates the journal.
 //!
-//! Reading order: [`session`], `time_travel`, [`checkpoints`], [`pace`]; explanations of the cluster: [`why`], `status_summary`,
+//! Reading order: [`session`], `time_travel`, [`checkpoints`], [`pace`], [`attempt`];
+//! explanations of the cluster: [`why`], `status_summary`,
 //! [`refusal`], [`pod_termination`], [`inspect`], [`service_backends`](mod@service_backends); measurements: [`time_series`], [`usage`], [`releases`]; then [`progress`].
 
+pub mod attempt;
 pub mod bench;
 pub mod checkpoints;
 pub mod history;

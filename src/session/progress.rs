@@ -63,6 +63,13 @@ impl Progress {
         serde_json::to_string_pretty(self).expect("all keys are strings")
     }
 
+    /// Takes the better result of each scenario.
+    pub fn merge(&mut self, other: &Self) {
+        for (name, record) in &other.scenarios {
+            self.record(name, record.steps_done, record.is_solved, record.hints, record.best_seconds.unwrap_or(0));
+        }
+    }
+
     /// Records the state of an attempt.
     pub fn record(&mut self, name: &str, steps_done: usize, is_solved: bool, hints: usize, seconds: u64) {
         let record = self.scenarios.entry(name.to_owned()).or_default();

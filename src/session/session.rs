@@ -1,13 +1,13 @@
 //! A session: a scenario being played.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_apiserver::Request;
 use podlab_cluster::external::ExternalMessage;
 use podlab_cluster::{Cluster, Fault, FaultError, Input, SpecError};
+use podlab_engine::journal::Entry;
 use podlab_engine::{Journal, SimDuration, SimTime};
-use podlab_scenario::timeline;
 use podlab_scenario::{Lesson, LessonAction, Scenario};
 
 use super::checkpoints::{Checkpoint, Checkpoints};
@@ -19,7 +19,20 @@ use super::usage::UsageHistory;
 const PAUSED_COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(2);
 /// While time is paused, a key typed into a shell of a container is followed by this much simulated time.
 const PAUSED_KEY_TIME: SimDuration = SimDuration::from_millis(50);
-pub(super) const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
+const OBSERVE_INTERVAL: SimDuration = SimDuration::from_millis(100);
+/// The note in the journal for an evaluation of the lesson outside of [`observation_instants`].
+const OBSERVE_NOTE: &str = "lesson: evaluate";
+
+/// The instants after `now`, up to `until`, at which the lesson is evaluated. They do not depend on the length of frames, so
+/// that a replay reaches every goal at the same instant.
+pub(super) fn observation_instants(arrived_at: SimTime, now: SimTime, until: SimTime) -> impl Iterator<Item = SimTime> {
+    let count = |at: SimTime| at.since(arrived_at).as_micros() / OBSERVE_INTERVAL.as_micros();
+    (count(now) + 1..=count(until)).map(move |number| arrived_at + OBSERVE_INTERVAL * number)
+}
+
+pub(super) fn is_observe_note(input: &Input) -> bool {
+    matches!(input, Input::Note(note) if note == OBSERVE_NOTE)
+}
 
 /// A scenario being played: its cluster, its lesson, and the journal of all inputs.
 #[derive(Clone)]
@@ -29,6 +42,8 @@ pub struct Session {
     pub(super) cluster: Cluster,
     pub(super) lesson: Lesson,
     pub(super) journal: Journal<Input>,
+    /// The indexes of the journal's entries that came from the scenario and not from the learner.
+    pub(super) timeline_entries: BTreeSet<usize>,
     pub(super) checkpoints: Checkpoints,
     pub(super) pace: Pace,
     pub(super) files: Arc<BTreeMap<String, String>>,
@@ -69,6 +84,7 @@ impl Session {
             cluster,
             lesson,
             journal: Journal::new(),
+            timeline_entries: BTreeSet::new(),
             checkpoints: Checkpoints::default(),
             pace: Pace::default(),
             files,
@@ -132,17 +148,20 @@ impl Session {
         &self.journal
     }
 
+    /// The journal without the inputs of the scenario's timeline.
+    pub fn learner_inputs(&self) -> impl Iterator<Item = &Entry<Input>> {
+        let entries = self.journal.entries().iter().enumerate();
+        entries.filter(|(index, _)| !self.timeline_entries.contains(index)).map(|(_, entry)| entry)
+    }
+
     /// The instants just before each action of the learner on the cluster, oldest first.
     pub fn learner_actions(&self) -> impl Iterator<Item = SimTime> {
-        let (arrived_at, scenario) = (self.arrived_at(), self.scenario());
-        let is_learner_action = move |at: SimTime, input: &Input| match input {
+        let learner_actions = self.learner_inputs().filter(|entry| match &entry.input {
             // Keys in a container's shell count once per line.
             Input::Typed { bytes, .. } => bytes.contains(&b'\r'),
             Input::Note(_) => false,
-            _ => !timeline::is_from_timeline(input, at.since(arrived_at), scenario),
-        };
-        let learner_actions =
-            self.journal.entries().iter().filter(move |entry| is_learner_action(entry.at, &entry.input));
+            _ => true,
+        });
         learner_actions.map(|entry| entry.at.saturating_sub(SimDuration::from_micros(1)))
     }
 
@@ -232,8 +251,10 @@ impl Session {
 
     pub fn step(&mut self) {
         self.past = None;
-        self.cluster.step();
-        self.finish_instant();
+        if let Some(at) = self.cluster.next_at() {
+            self.advance(at);
+        }
+        self.observe_if_paused();
     }
 
     /// Ends the editor of `kubectl edit`; `None` leaves the text unchanged.
@@ -264,31 +285,38 @@ impl Session {
     /// Journals an input and gives it to the cluster. Ends the view of the past.
     pub fn submit(&mut self, input: Input) {
         self.past = None;
-        self.lesson.apply_input(&input, self.cluster.now());
-        self.journal.push(self.cluster.now(), input.clone());
+        let now = self.cluster.now();
+        // An input comes after everything else that is due at its instant, in a replay too.
+        self.cluster.run_until(now);
+        self.journal.push(now, input.clone());
+        if is_observe_note(&input) {
+            return self.observe();
+        }
+        self.lesson.apply_input(&input, now);
         self.cluster.submit(input);
     }
 
     /// Runs until a command ends or `time_limit` has passed; returns whether it has ended.
     pub fn run_until_done(&mut self, invocation: u64, time_limit: SimDuration) -> bool {
         // Handles the input first, so that kubectl no longer waits for an editor that was just closed.
-        self.finish_instant();
+        self.advance(self.cluster.now());
         let end = self.cluster.now() + time_limit;
         while !self.cluster.invocation(invocation).is_some_and(|running| running.is_waiting_or_finished()) {
-            if self.cluster.next_at().is_none_or(|at| at > end) {
-                self.finish_instant();
+            let Some(at) = self.cluster.next_at().filter(|at| *at <= end) else {
+                self.observe_if_paused();
                 return false;
-            }
-            self.cluster.step();
+            };
+            self.advance(at);
         }
-        self.finish_instant();
+        self.observe_if_paused();
         true
     }
 
-    /// Handles everything else that is due at the present instant, so that the next input comes after it, in a replay too.
-    fn finish_instant(&mut self) {
-        self.cluster.run_until(self.cluster.now());
-        self.observe();
+    /// While time stands still no regular evaluation comes, but a goal that is reached has to show.
+    fn observe_if_paused(&mut self) {
+        if self.pace.is_paused() {
+            self.submit(Input::Note(OBSERVE_NOTE.to_owned()));
+        }
     }
 
     /// Advances by `wall_micros` of wall time at the session's pace; returns whether anything happened.
@@ -308,10 +336,9 @@ impl Session {
     /// Runs up to `until`; evaluates the lesson and makes checkpoints on the way.
     pub fn run_until(&mut self, until: SimTime) {
         self.past = None;
-        while self.cluster.now() < until {
-            let next = (self.cluster.now() + OBSERVE_INTERVAL).min(until);
-            self.cluster.run_until(next);
-            self.observe();
+        if self.cluster.now() < until {
+            self.advance(until);
+            self.observe_if_paused();
         }
     }
 
@@ -320,19 +347,29 @@ impl Session {
         self.past = None;
         let before = self.cluster.revision();
         let end = self.cluster.now() + SimDuration::from_secs(600);
-        while self.cluster.revision() == before && self.cluster.next_at().is_some_and(|at| at <= end) {
-            self.cluster.step();
+        while self.cluster.revision() == before
+            && let Some(at) = self.cluster.next_at().filter(|at| *at <= end)
+        {
+            self.advance(at);
         }
-        self.finish_instant();
+        self.observe_if_paused();
     }
 
-    fn observe(&mut self) {
+    pub(super) fn advance(&mut self, until: SimTime) {
+        for at in observation_instants(self.arrived_at(), self.cluster.now(), until) {
+            self.cluster.run_until(at);
+            self.observe();
+        }
+        self.cluster.run_until(until);
         for (name, text) in self.cluster.take_written() {
             self.write_file(&name, &text);
         }
+    }
+
+    fn observe(&mut self) {
         for input in self.lesson.observe(&self.cluster) {
-            self.journal.push(self.cluster.now(), input.clone());
-            self.cluster.submit(input);
+            self.timeline_entries.insert(self.journal.len());
+            self.submit(input);
         }
         self.usage.sample(&self.cluster);
         self.releases.sample(&self.cluster);

@@ -7,7 +7,7 @@ use podlab_engine::SimTime;
 use podlab_scenario::Lesson;
 
 use super::checkpoints::Checkpoint;
-use super::session::{OBSERVE_INTERVAL, Session};
+use super::session::{Session, is_observe_note, observation_instants};
 
 impl Session {
     /// Whether the past is viewed.
@@ -40,6 +40,7 @@ impl Session {
         self.cluster.take_written();
         self.lesson = past.lesson;
         self.journal.truncate(past.journal_len);
+        self.timeline_entries.retain(|index| *index < past.journal_len);
         self.checkpoints.truncate_after(at);
         self.usage.truncate_after(at);
         self.releases.truncate_after(at);
@@ -91,8 +92,12 @@ impl Session {
                 break;
             }
             replay_until(&mut cluster, &mut lesson, entry.at);
-            lesson.apply_input(&entry.input, entry.at);
-            cluster.submit(entry.input.clone());
+            if is_observe_note(&entry.input) {
+                lesson.observe(&cluster);
+            } else {
+                lesson.apply_input(&entry.input, entry.at);
+                cluster.submit(entry.input.clone());
+            }
             journal_len += 1;
         }
         replay_until(&mut cluster, &mut lesson, at);
@@ -103,9 +108,9 @@ impl Session {
 /// Runs to `until`, evaluating the lesson at the same instants as the original run. The inputs of its timeline are in the
 /// journal, so they are not submitted again.
 fn replay_until(cluster: &mut Cluster, lesson: &mut Lesson, until: SimTime) {
-    while cluster.now() < until {
-        let next = (cluster.now() + OBSERVE_INTERVAL).min(until);
-        cluster.run_until(next);
+    for at in observation_instants(lesson.arrived_at(), cluster.now(), until) {
+        cluster.run_until(at);
         lesson.observe(cluster);
     }
+    cluster.run_until(until);
 }

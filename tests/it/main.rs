@@ -7,6 +7,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Admission: webhooks and policies in a whole cluster.
 mod admission;
+/// Sessions as text, and their replay.
+mod attempt;
 /// Smoke tests of a whole cluster.
 mod cluster;
 /// The controller manager against an API server, with stand-ins for scheduler and kubelets.

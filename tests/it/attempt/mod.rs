@@ -1,0 +1,87 @@
+//! Attempts: a session that is written down and replayed is the same session.
+
+use podlab::engine::SimDuration;
+use podlab::scenario::{LessonAction, catalog};
+use podlab::session::Session;
+use podlab::session::attempt::Attempt;
+use podlab::session::history::history;
+
+const SAMPLE: &str = include_str!("version-1.jsonl");
+
+fn open(name: &str) -> Session {
+    Session::open(catalog::find(name).unwrap().unwrap(), 1).unwrap()
+}
+
+fn replay(text: &str) -> Session {
+    Attempt::parse("attempt", text).unwrap().replay().unwrap().finish()
+}
+
+/// Frames of uneven length, as a real clock gives them.
+fn play_frames(session: &mut Session, count: u64) {
+    for frame in 0..count {
+        session.tick(20_000 + frame * 7_919 % 50_000);
+    }
+}
+
+fn assert_replays(session: &Session) {
+    let again = replay(&session.attempt_text());
+    assert_eq!(history(again.cluster()).first_divergence(&history(session.cluster())), None);
+    assert_eq!((again.journal(), again.files()), (session.journal(), session.files()));
+    let goals = |session: &Session| session.lesson().steps().iter().map(|step| step.goal.clone()).collect::<Vec<_>>();
+    assert_eq!(goals(&again), goals(session));
+    assert_eq!(again.attempt_text(), session.attempt_text());
+}
+
+#[test]
+fn goals_are_reached_at_the_same_instants_whatever_the_frames() {
+    let mut session = open("pending-cpu");
+    play_frames(&mut session, 17);
+    session.perform(LessonAction::Answer(0));
+    session.perform(LessonAction::Advance);
+    session.write_file("notes.txt", "500m are left");
+    session.pace_mut().pause();
+    session.kubectl_at_terminal("set resources deployment web --requests=cpu=250m");
+    session.step_event();
+    assert_replays(&session);
+    session.pace_mut().resume();
+    play_frames(&mut session, 600);
+    assert!(session.lesson().is_solved());
+    assert_replays(&session);
+}
+
+#[test]
+fn the_timeline_is_not_the_learners_and_happens_once() {
+    let mut session = open("message-trace");
+    play_frames(&mut session, 100);
+    assert!(!session.journal().is_empty());
+    assert_eq!(session.learner_actions().count(), 0);
+    session.rewind(session.arrived_at() + SimDuration::from_millis(450));
+    session.kubectl("get pods");
+    play_frames(&mut session, 100);
+    assert_eq!(session.learner_actions().count(), 1);
+    assert_replays(&session);
+}
+
+#[test]
+fn version_1_opens_however_it_was_saved() {
+    for text in [SAMPLE.to_owned(), format!("\u{feff}{}\r\n", SAMPLE.replace('\n', "\r\n"))] {
+        let mut session = replay(&text);
+        assert!(session.lesson().is_solved() && session.pace().is_paused() && !session.cluster().is_on("node-1"));
+        assert_eq!(session.lesson().hints_taken(), 1);
+        assert_eq!(session.cluster().outcome_of(1), Some((0, "pod/web created\n")));
+        assert_eq!(session.cluster().outcome_of(2).unwrap().0, 7);
+        assert_eq!(session.kubectl("get pods"), 5);
+    }
+}
+
+#[test]
+fn a_damaged_attempt_is_refused_with_its_line() {
+    let error = |text: &str| Attempt::parse("a.jsonl", text).err().unwrap();
+    assert_eq!(error(""), "a.jsonl:1: this is no attempt of podlab");
+    assert_eq!(
+        error(&SAMPLE.replace("\"version\":1", "\"version\":2")),
+        "a.jsonl:1: an attempt of version 2 needs a newer podlab"
+    );
+    assert_eq!(error(&SAMPLE.replace("1500000", "5")), "a.jsonl:3: `at` is earlier than in the line before");
+    assert!(error(&SAMPLE[..SAMPLE.len() - 5]).starts_with("a.jsonl:13: damaged line"));
+}
