@@ -587,3 +587,31 @@ fate-ignored = it asked to ignore that
 fate-ends = it ends
 fate-no-effect = no effect
 fate-not-told = ; not told to its children: { $children }
+
+plain-home = Choose a lesson by its name. `help` lists the commands.
+plain-lesson = Type kubectl commands, or `help`. Where the story names a key such as w, type `keys w`.
+plain-listed = { $title } ({ $minutes } min)
+plain-listed-solved = { $title } (solved)
+plain-right = Right: { $answer }
+plain-wrong = No. The answer is: { $answer }
+plain-answer = The answer is: { $answer }
+plain-goal = Goal: { $title }
+plain-next = Go on
+plain-missed = This goal can no longer be reached: { $title }. `rewind 1m` goes back a minute.
+plain-answer-first = First answer the question, with the number of an option.
+plain-goal-first = This step ends when its goal is reached. `hint` gives a hint.
+plain-no-option = No open question has that option.
+plain-time = The time is { $time }.
+plain-time-paused = Time stands still at { $time }. `resume` lets it run.
+plain-why-which = Name an object that exists, as KIND/NAME.
+plain-no-fault = No fault has these words. `fault` lists them.
+plain-help =
+    - `get pods`: any kubectl command; `stop` or the next command interrupts it
+    - `ls`, `cat FILE`, `vi FILE`: your files
+    - `1`, `2`, `3`: answer a question
+    - `next`, `hint`, `story`: the next step, a hint, the whole story again
+    - `why pod/NAME`: why an object is as it is
+    - `fault`: break or repair something
+    - `pause`, `resume`, `wait 30s`, `rewind 30s`: time; one wait is 10 minutes at most
+    - `keys 3 down w`: press keys of the full-screen app and print its screen
+    - `language`, `home`, `quit`: the next language, the list of lessons, the end

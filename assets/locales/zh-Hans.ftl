@@ -563,3 +563,31 @@ fate-ignored = 它要求忽略这个信号
 fate-ends = 它结束了
 fate-no-effect = 没有作用
 fate-not-told = ；没有转告子进程：{ $children }
+
+plain-home = 用名称选一堂课。`help` 会列出所有命令。
+plain-lesson = 请输入 kubectl 命令，或 `help`。故事提到按键（例如 w）时，请输入 `keys w`。
+plain-listed = { $title }（{ $minutes } 分钟）
+plain-listed-solved = { $title }（已完成）
+plain-right = 答对了：{ $answer }
+plain-wrong = 不对。答案是：{ $answer }
+plain-answer = 答案是：{ $answer }
+plain-goal = 目标：{ $title }
+plain-next = 继续
+plain-missed = 这个目标已无法达成：{ $title }。`rewind 1m` 可以倒转一分钟。
+plain-answer-first = 请先用选项的编号回答问题。
+plain-goal-first = 达成目标后这一步才会结束。`hint` 会给提示。
+plain-no-option = 目前没有问题有这个选项。
+plain-time = 现在时间是 { $time }。
+plain-time-paused = 时间停在 { $time }。`resume` 让它继续走。
+plain-why-which = 请用 KIND/NAME 指定一个存在的对象。
+plain-no-fault = 没有符合的故障。`fault` 会列出全部。
+plain-help =
+    - `get pods`：任何 kubectl 命令；`stop` 或下一个命令会中断它
+    - `ls`, `cat FILE`, `vi FILE`：你的文件
+    - `1`, `2`, `3`：回答问题
+    - `next`, `hint`, `story`：下一步、提示、重看整个故事
+    - `why pod/NAME`：对象为什么是这样
+    - `fault`：弄坏或修好某样东西
+    - `pause`, `resume`, `wait 30s`, `rewind 30s`：控制时间；一次最多等 10 分钟
+    - `keys 3 down w`：按下全屏界面的按键，并打印画面
+    - `language`, `home`, `quit`：切换语言、课程列表、离开

@@ -563,3 +563,31 @@ fate-ignored = 它要求忽略這個訊號
 fate-ends = 它結束了
 fate-no-effect = 沒有作用
 fate-not-told = ；沒有轉告子行程：{ $children }
+
+plain-home = 用名稱選一堂課。`help` 會列出所有指令。
+plain-lesson = 請輸入 kubectl 指令，或 `help`。故事提到按鍵（例如 w）時，請輸入 `keys w`。
+plain-listed = { $title }（{ $minutes } 分鐘）
+plain-listed-solved = { $title }（已完成）
+plain-right = 答對了：{ $answer }
+plain-wrong = 不對。答案是：{ $answer }
+plain-answer = 答案是：{ $answer }
+plain-goal = 目標：{ $title }
+plain-next = 繼續
+plain-missed = 這個目標已無法達成：{ $title }。`rewind 1m` 可以倒轉一分鐘。
+plain-answer-first = 請先用選項的編號回答問題。
+plain-goal-first = 達成目標後這一步才會結束。`hint` 會給提示。
+plain-no-option = 目前沒有問題有這個選項。
+plain-time = 現在時間是 { $time }。
+plain-time-paused = 時間停在 { $time }。`resume` 讓它繼續走。
+plain-why-which = 請用 KIND/NAME 指定一個存在的物件。
+plain-no-fault = 沒有符合的故障。`fault` 會列出全部。
+plain-help =
+    - `get pods`：任何 kubectl 指令；`stop` 或下一個指令會中斷它
+    - `ls`, `cat FILE`, `vi FILE`：你的檔案
+    - `1`, `2`, `3`：回答問題
+    - `next`, `hint`, `story`：下一步、提示、重看整個故事
+    - `why pod/NAME`：物件為什麼是這樣
+    - `fault`：弄壞或修好某樣東西
+    - `pause`, `resume`, `wait 30s`, `rewind 30s`：控制時間；一次最多等 10 分鐘
+    - `keys 3 down w`：按下全螢幕介面的按鍵，並印出畫面
+    - `language`, `home`, `quit`：切換語言、課程清單、離開

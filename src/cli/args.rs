@@ -67,7 +67,11 @@ pub enum Command {
 #[derive(Debug, Args)]
 pub struct Play {
     /// A scenario that comes with podlab, or a file.
-    pub scenario: String,
+    #[arg(required_unless_present = "plain")]
+    pub scenario: Option<String>,
+    /// Lines of text instead of screens, for screen readers. Without a scenario it begins with the list of lessons.
+    #[arg(long)]
+    pub plain: bool,
     /// The seed of everything random.
     #[arg(long, default_value_t = 1)]
     pub seed: u64,

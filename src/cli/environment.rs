@@ -50,3 +50,10 @@ pub fn shell() -> String {
     let default = if cfg!(windows) { "powershell.exe" } else { "/bin/sh" };
     variable("SHELL").filter(|shell| !shell.is_empty()).unwrap_or_else(|| default.to_owned())
 }
+
+/// The user's editor with its arguments, chosen as kubectl does.
+#[must_use]
+pub fn editor() -> String {
+    let chosen = ["KUBE_EDITOR", "EDITOR"].into_iter().filter_map(variable).find(|editor| !editor.trim().is_empty());
+    chosen.unwrap_or_else(|| if cfg!(windows) { "notepad" } else { "vi" }.to_owned())
+}

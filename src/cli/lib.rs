@@ -19,6 +19,7 @@ pub mod lint;
 pub mod list;
 pub mod local_host;
 pub mod man;
+pub mod plain;
 pub mod play;
 pub mod png;
 pub mod progress_file;
@@ -78,7 +79,7 @@ fn dispatch(arguments: Arguments, out: &mut dyn Write) -> Result<u8, Failure> {
     let language = arguments.lang;
     match arguments.command {
         None => play::home(language),
-        Some(Command::Play(args)) => play::play(&args, language),
+        Some(Command::Play(args)) => play::play(&args, language, out),
         Some(Command::Shot(args)) => shot::shot(&args, language, out),
         Some(Command::Run(args)) => run::run(&args, out),
         Some(Command::List(args)) => list::list(&args, language, out),

@@ -1,6 +1,6 @@
 //! `podlab` and `podlab play`: the app.
 
-use std::io::{self, IsTerminal};
+use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use super::failure::Failure;
 use super::local_host::LocalHost;
 use super::progress_file::ProgressFile;
 use super::terminal::TerminalGuard;
-use super::{environment, sources};
+use super::{environment, plain, sources};
 
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -38,7 +38,7 @@ pub struct Options {
 /// When there is no terminal.
 pub fn home(language: Option<Language>) -> Result<u8, Failure> {
     needs_terminal()?;
-    run_app(None, options(1, 1.0, language), false)?;
+    run_on_terminal(app(None, options(1, 1.0, language))?)?;
     Ok(0)
 }
 
@@ -46,21 +46,23 @@ pub fn home(language: Option<Language>) -> Result<u8, Failure> {
 ///
 /// # Errors
 /// When there is no terminal or no such scenario.
-pub fn play(args: &args::Play, language: Option<Language>) -> Result<u8, Failure> {
+pub fn play(args: &args::Play, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     if !(0.1..=1_000.0).contains(&args.speed) {
         return Err(Failure::input("--speed goes from 0.1 to 1000"));
     }
-    let scenario = sources::scenario(&args.scenario)?;
-    needs_terminal()?;
-    run_app(Some(scenario), options(args.seed, args.speed, language), args.serve)?;
+    let scenario = args.scenario.as_deref().map(sources::scenario).transpose()?;
+    if !args.plain {
+        needs_terminal()?;
+    }
+    let mut app = app(scenario, options(args.seed, args.speed, language))?;
+    if args.serve {
+        app.serve();
+    }
+    if args.plain { plain::play(app, out) } else { run_on_terminal(app) }?;
     Ok(0)
 }
 
-fn run_app(scenario: Option<Arc<Scenario>>, options: Options, serve: bool) -> io::Result<()> {
-    let mut app = app(scenario, options)?.with_host(Box::<LocalHost>::default());
-    if serve {
-        app.serve();
-    }
+fn run_on_terminal(mut app: App) -> io::Result<()> {
     let mut screen = TerminalGuard::take_over()?;
     run(&mut app, screen.terminal(), &mut Keyboard::new())
 }
@@ -73,7 +75,8 @@ pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App>
     let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
     let lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
     let locale = Locale::new(options.language.or(lesson_list.language()).unwrap_or_default());
-    let mut app = App::new(lesson_list, options.theme, locale, Start { seed: options.seed, speed: options.speed });
+    let mut app = App::new(lesson_list, options.theme, locale, Start { seed: options.seed, speed: options.speed })
+        .with_host(Box::<LocalHost>::default());
     if let Some(scenario) = scenario {
         app.open(scenario).map_err(io::Error::other)?;
         app.settle();

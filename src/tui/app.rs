@@ -25,6 +25,7 @@ pub struct App {
     pub(super) locale: Locale,
     pub(super) lesson_list: LessonList,
     pub(super) active: Option<ActiveSession>,
+    pub(super) sessions_opened: u64,
     /// The open screens: home, then the view of the session, then what was opened from there. The last one is in front.
     pub(super) stack: Vec<Box<dyn Screen>>,
     pub(super) view: Option<View>,
@@ -61,6 +62,7 @@ impl App {
             locale,
             lesson_list,
             active: None,
+            sessions_opened: 0,
             stack: vec![Box::new(home)],
             view: None,
             notification: None,
@@ -91,11 +93,12 @@ impl App {
         self.host.close_connections();
         self.notifier = LessonNotifier::of(session.lesson());
         let is_persistent = self.lesson_list.open_at(session.scenario().name());
+        self.sessions_opened += 1;
         self.active = Some(ActiveSession::new(session));
         self.is_dirty = true;
         self.show(View::Lesson);
         if let Some(error) = is_persistent.then(|| self.lesson_list.save()).and_then(Result::err) {
-            self.notify(error.to_string(), Meaning::Bad);
+            self.notify(error, Meaning::Bad);
         }
     }
 
@@ -162,7 +165,7 @@ impl App {
         let saved = if self.lesson_list.record(active.session.lesson()) { self.lesson_list.save() } else { Ok(()) };
         self.notify_lesson_progress();
         if let Err(error) = saved {
-            self.notify(error.to_string(), Meaning::Bad);
+            self.notify(error, Meaning::Bad);
         }
         self.open_editor();
         self.run_next();
@@ -244,7 +247,7 @@ impl App {
     }
 
     /// Gives an action to the front screen. If that does not handle it, the default of all screens applies.
-    fn dispatch(&mut self, action: &Action) {
+    pub(super) fn dispatch(&mut self, action: &Action) {
         let mut front = self.stack.pop().expect("home is always open");
         let commands = front.update(action, &self.context_of(front.as_ref()));
         let name = front.name();

@@ -29,6 +29,8 @@ pub enum ConsoleOutput {
 #[derive(Clone, Debug, Default)]
 pub struct Console {
     entries: Vec<ConsoleEntry>,
+    /// How many entries the history has lost at its start.
+    dropped: usize,
     /// The first entry that is shown; `clear` moves it.
     shown_from: usize,
     /// Pasted lines that wait for those before them.
@@ -39,6 +41,7 @@ impl Console {
     pub fn push(&mut self, line: &str, output: ConsoleOutput, step: usize) {
         if self.entries.len() >= ENTRIES_MAX {
             self.entries.remove(0);
+            self.dropped += 1;
             self.shown_from = self.shown_from.saturating_sub(1);
         }
         self.entries.push(ConsoleEntry { line: line.to_owned(), output, step });
@@ -70,6 +73,11 @@ impl Console {
     #[must_use]
     pub fn shown(&self) -> &[ConsoleEntry] {
         self.entries.get(self.shown_from..).unwrap_or_default()
+    }
+
+    /// The entries with numbers that never change.
+    pub fn numbered(&self) -> impl Iterator<Item = (usize, &ConsoleEntry)> {
+        (self.dropped..).zip(&self.entries)
     }
 
     /// The typed lines without duplicates, the latest first.

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use podlab_model::suggest;
 use podlab_scenario::{Language, LoadError, Scenario, catalog};
 use podlab_session::{Lesson, Progress, ProgressStore};
 
@@ -50,6 +51,21 @@ impl LessonList {
     /// When it does not load, which a test rules out.
     pub fn sandbox() -> Result<Arc<Scenario>, LoadError> {
         catalog::sandbox()
+    }
+
+    /// The lesson of that name, or the sandbox.
+    ///
+    /// # Errors
+    /// A message with the nearest name.
+    pub fn find(&self, name: &str) -> Result<Arc<Scenario>, String> {
+        if name == "sandbox" {
+            return Self::sandbox().map_err(|error| error.to_string());
+        }
+        self.scenarios.iter().find(|scenario| scenario.name() == name).cloned().ok_or_else(|| {
+            let close = suggest::closest(name, self.scenarios.iter().map(|scenario| scenario.name()));
+            let hint = close.map(|close| format!("; did you mean {close}?")).unwrap_or_default();
+            format!("there is no scenario \"{name}\"{hint}")
+        })
     }
 
     /// The tracks, in the order of their first scenarios.

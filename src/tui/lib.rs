@@ -19,6 +19,7 @@
 //! | [`locale`] [`explanation`] [`cause_sentence`] [`signal_outcome`] | texts in the user's language |
 //! | [`markdown`] [`markdown_table`] [`line_wrap`] [`story_commands`] [`completion`] | text of lessons and of the prompt |
 //! | [`screenshot`](mod@screenshot) [`picture`] | where frames go |
+//! | [`plain`] | the same app as lines of text, without screens |
 
 pub mod action;
 pub mod active_session;
@@ -40,6 +41,7 @@ pub mod markdown_table;
 pub mod notification;
 pub mod object_cache;
 pub mod picture;
+pub mod plain;
 pub mod screen;
 pub mod screen_context;
 pub mod screenshot;

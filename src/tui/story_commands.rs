@@ -44,10 +44,15 @@ fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
     parse_commands(step.say.get(context.language()).lines().filter_map(|line| line.strip_prefix("    ")))
 }
 
+/// Whether a line of code in a story is meant for the prompt.
+#[must_use]
+pub fn is_command(line: &str) -> bool {
+    [KUBECTL, "vi ", "cat "].iter().any(|word| line.starts_with(word))
+}
+
 fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
-    let is_command = |line: &&str| [KUBECTL, "vi ", "cat "].iter().any(|word| line.starts_with(word));
     // A trailing ellipsis is a part that the learner has to complete.
-    let commands = lines.filter(is_command).map(|line| line.trim_end_matches('…'));
+    let commands = lines.filter(|line| is_command(line)).map(|line| line.trim_end_matches('…'));
     commands.map(|line| line.strip_prefix(KUBECTL).unwrap_or(line).to_owned()).collect()
 }
 

@@ -76,6 +76,22 @@ lesson.svg
     );
 }
 
+#[test]
+#[cfg(unix)]
+fn the_plain_mode_reads_a_script_and_opens_the_users_editor() {
+    assert_transcript(
+        "\
+$ printf '2\\r\\nnext\\r\\nedit deployment reports\\r\\nwait 1m\\r\\n' > lines
+$ PODLAB_DATA=. KUBE_EDITOR='sed -i.old s/1500m/100m/' podlab play --plain pending-cpu --lang en < lines | grep -o -e '^Right' -e '.* edited' -e '^Solved'
+Right
+deployment.apps/reports edited
+Solved
+$ grep -c '\"isSolved\": true' progress.json
+1
+",
+    );
+}
+
 /// The features of every package, as `cargo tree` lists them.
 fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
     let output = Command::new(env!("CARGO"))

@@ -128,9 +128,12 @@ impl Editor {
         vec![UiCommand::FinishEdit(EditResult { target: self.target.clone(), text })]
     }
 
+    fn text(&self) -> String {
+        if self.is_changed() { self.area.lines().join("\n") + "\n" } else { self.opened.clone() }
+    }
+
     fn save(&self) -> Vec<UiCommand> {
-        let text = if self.is_changed() { self.area.lines().join("\n") + "\n" } else { self.opened.clone() };
-        self.end(Some(text))
+        self.end(Some(self.text()))
     }
 
     /// An empty file is opened as one empty line, which is no change.
@@ -219,6 +222,10 @@ impl Screen for Editor {
             EditTarget::Invocation(_) => context.text("editor-title"),
             EditTarget::File(name) => name.clone(),
         }
+    }
+
+    fn unsaved_edit(&self) -> Option<EditResult> {
+        Some(EditResult { target: self.target.clone(), text: Some(self.text()) })
     }
 
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {

@@ -39,9 +39,9 @@ pub struct FaultPalette {
     target: Option<String>,
 }
 
-struct FaultOption {
-    fault: Fault,
-    target: String,
+pub(crate) struct FaultOption {
+    pub(crate) fault: Fault,
+    pub(crate) target: String,
     mends: bool,
 }
 
@@ -52,7 +52,11 @@ impl FaultPalette {
         Self { cursor: 0, filter: Input::default(), target }
     }
 
-    fn options(&self, context: &ScreenContext<'_>) -> Vec<FaultOption> {
+    pub(crate) fn filtered(words: &str) -> Self {
+        Self { filter: Input::of(words), ..Self::new(None) }
+    }
+
+    pub(crate) fn options(&self, context: &ScreenContext<'_>) -> Vec<FaultOption> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let mut options = Vec::new();
         machines(context, cluster, &mut options);

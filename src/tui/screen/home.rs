@@ -163,7 +163,7 @@ fn ordered(lesson_list: &LessonList) -> Vec<&Arc<Scenario>> {
 }
 
 /// The translated name of a track, or else its label.
-fn track_title(context: &ScreenContext<'_>, name: &str) -> String {
+pub(crate) fn track_title(context: &ScreenContext<'_>, name: &str) -> String {
     let id = format!("track-{name}");
     if context.locale.has(&id) { context.text(&id) } else { name.to_owned() }
 }

@@ -5,7 +5,7 @@ use ratatui::layout::{Position, Rect};
 
 use super::action::Action;
 use super::screen_context::ScreenContext;
-use super::ui_command::UiCommand;
+use super::ui_command::{EditResult, UiCommand};
 
 pub mod alerts;
 pub mod command;
@@ -161,6 +161,11 @@ pub trait Screen {
 
     /// Receives the text typed into a screen in front, such as a filter.
     fn receive_text(&mut self, _word: &str) {}
+
+    /// What an editor would save now.
+    fn unsaved_edit(&self) -> Option<EditResult> {
+        None
+    }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer);
 

@@ -200,10 +200,7 @@ impl Story<'_> {
 
     fn debrief(&self) -> Vec<Line<'static>> {
         let (context, lesson) = (self.context, self.lesson);
-        let took = lesson.solved_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
-        let time = format!("{}:{:02}", took.as_secs() / 60, took.as_secs() % 60);
-        let values = [("time", time.into()), ("hints", lesson.hints_taken().into())];
-        let solved = context.locale.with("lesson-solved", &values);
+        let solved = solved_sentence(context, lesson);
         let mut lines = vec![
             text::line(format!("{} {solved}", context.theme.symbol(Meaning::Good)), context.style(Meaning::Good)),
             Line::default(),
@@ -212,6 +209,14 @@ impl Story<'_> {
         lines.extend(markdown::lines(debrief, self.columns, context.theme));
         lines
     }
+}
+
+/// How long the lesson took, and with how many hints.
+pub(crate) fn solved_sentence(context: &ScreenContext<'_>, lesson: &Lesson) -> String {
+    let took = lesson.solved_at().map_or(SimDuration::ZERO, |at| at.since(lesson.arrived_at()));
+    let time = format!("{}:{:02}", took.as_secs() / 60, took.as_secs() % 60);
+    let values = [("time", time.into()), ("hints", lesson.hints_taken().into())];
+    context.locale.with("lesson-solved", &values)
 }
 
 /// The symbol of a goal's state.

@@ -31,7 +31,7 @@ impl WhyScreen {
         Self { key, top: 0 }
     }
 
-    fn lines(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
+    pub(crate) fn lines(&self, context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'static>> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let why = why(cluster, &self.key);
         let locale = context.locale;

@@ -251,6 +251,7 @@ fn every_text_that_is_asked_for_exists() {
             "\"health-",
             "\"lesson-",
             "\"sign-",
+            "\"plain-",
         ] {
             for (at, _) in text.match_indices(call) {
                 let quoted = text[at..].split('"').nth(1).unwrap_or_default();

@@ -1,0 +1,107 @@
+//! `podlab play --plain`: the plain line mode on standard input and output.
+
+use std::io::{self, IsTerminal, Write};
+use std::process::Command;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::Duration;
+
+use anyhow::{Context, ensure};
+
+use podlab_tui::App;
+use podlab_tui::plain::{Block, PlainMode};
+
+use super::environment;
+use super::event_loop::{InputSource, Keyboard};
+
+const TICK_MICROS: u64 = 50_000;
+/// In a script, a command that has not ended after two minutes gives way to the next line.
+const SCRIPT_TICKS_MAX: u64 = 120_000_000 / TICK_MICROS;
+
+struct LinePlayer<'o> {
+    app: App,
+    plain: PlainMode,
+    out: &'o mut dyn Write,
+}
+
+/// Plays until `quit` or the end of the input.
+pub fn play(app: App, out: &mut dyn Write) -> io::Result<()> {
+    let mut player = LinePlayer { app, plain: PlainMode::default(), out };
+    player.tick(0)?;
+    if io::stdin().is_terminal() { player.read_terminal() } else { player.read_script() }
+}
+
+impl LinePlayer<'_> {
+    /// Time runs while the user reads and types.
+    fn read_terminal(&mut self) -> io::Result<()> {
+        let mut clock = Keyboard::new();
+        while !self.app.is_over() {
+            // A thread for each line, so that none reads the terminal while an editor has it.
+            let (sender, receiver) = mpsc::channel();
+            std::thread::Builder::new().spawn(move || io::stdin().lines().next().map(|line| sender.send(line)))?;
+            let line = loop {
+                match receiver.recv_timeout(Duration::from_micros(TICK_MICROS)) {
+                    Ok(line) => break line?,
+                    Err(RecvTimeoutError::Timeout) => self.tick(clock.elapsed().min(2 * TICK_MICROS))?,
+                    Err(RecvTimeoutError::Disconnected) => return Ok(()),
+                }
+            };
+            self.enter(&line, 1_000_000 / TICK_MICROS)?;
+        }
+        Ok(())
+    }
+
+    /// Time passes only during commands, so that a script always prints the same.
+    fn read_script(&mut self) -> io::Result<()> {
+        for line in io::stdin().lines() {
+            self.enter(line?.trim_start_matches('\u{feff}'), SCRIPT_TICKS_MAX)?;
+            if self.app.is_over() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives the command up to `ticks_max` to end, and opens the editor if it asks for one.
+    fn enter(&mut self, line: &str, ticks_max: u64) -> io::Result<()> {
+        let blocks = self.plain.enter(&mut self.app, line);
+        self.print(&blocks)?;
+        for _ in 0..ticks_max {
+            if let Some(text) = self.app.edited_text() {
+                let edited = edit(&text);
+                if let Err(error) = &edited {
+                    self.print(&[Block::Text(format!("error: {error:#}"))])?;
+                }
+                self.app.close_editor(edited.ok());
+            }
+            self.tick(TICK_MICROS)?;
+            if !self.app.is_command_running() && self.app.edited_text().is_none() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn tick(&mut self, micros: u64) -> io::Result<()> {
+        self.app.tick(micros);
+        self.app.handle_requests();
+        let blocks = self.plain.poll(&mut self.app);
+        self.print(&blocks)
+    }
+
+    fn print(&mut self, blocks: &[Block]) -> io::Result<()> {
+        blocks.iter().try_for_each(|block| write!(self.out, "{block}"))?;
+        self.out.flush()
+    }
+}
+
+/// Lets the user change a text in their own editor.
+fn edit(text: &str) -> anyhow::Result<String> {
+    let path = tempfile::Builder::new().prefix("podlab-").suffix(".yaml").tempfile()?.into_temp_path();
+    std::fs::write(&path, text)?;
+    let editor = environment::editor();
+    let mut words = editor.split_whitespace();
+    let status = Command::new(words.next().expect("the name is not blank")).args(words).arg(&path).status();
+    let status = status.with_context(|| format!("cannot start {editor}; set EDITOR to another editor"))?;
+    ensure!(status.success(), "{editor} ended with {status}; nothing is changed");
+    Ok(std::fs::read_to_string(&path)?)
+}

@@ -1,0 +1,105 @@
+//! The pieces of output of the plain mode, and their conversion from Markdown.
+
+use std::fmt;
+
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use serde::Serialize;
+use unicode_width::UnicodeWidthChar;
+
+use crate::story_commands;
+
+/// A piece of output. Its texts come from scenarios and containers and are never markup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase", tag = "kind", content = "content")]
+pub enum Block {
+    Heading(String),
+    /// A paragraph. Code in it stands between back-quotes.
+    Text(String),
+    /// Lines whose columns matter.
+    Code(String),
+    /// A line that the user may enter, with what it stands for; the label of a command is empty.
+    Choice {
+        line: String,
+        label: String,
+    },
+    /// A command that has started.
+    Echo(String),
+    /// More output of that command.
+    Output(String),
+}
+
+impl Block {
+    pub(super) fn command(line: impl Into<String>) -> Self {
+        Self::Choice { line: line.into(), label: String::new() }
+    }
+}
+
+/// The lines for a terminal, without control characters.
+impl fmt::Display for Block {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = match self {
+            Self::Heading(text) => format!("\n{text}"),
+            Self::Text(text) | Self::Code(text) | Self::Output(text) => text.clone(),
+            Self::Choice { line, label } if label.is_empty() => format!("  {line}"),
+            Self::Choice { line, label } => format!("  {line}: {label}"),
+            Self::Echo(line) => format!("$ {line}"),
+        };
+        let is_control = |character: char| character.is_control() && !matches!(character, '\n' | '\t');
+        writeln!(f, "{}", text.trim_end_matches('\n').replace(is_control, ""))
+    }
+}
+
+/// A row of a table becomes a paragraph, and a command in a code block becomes a choice.
+pub(super) fn from_markdown(markdown: &str) -> Vec<Block> {
+    let (mut blocks, mut text) = (Vec::new(), String::new());
+    // The next numbers of the open lists; `None` for bullets.
+    let mut lists: Vec<Option<u64>> = Vec::new();
+    let flush = |text: &mut String| {
+        let paragraph = std::mem::take(text);
+        (!paragraph.trim().is_empty()).then(|| Block::Text(paragraph.trim().to_owned()))
+    };
+    for event in Parser::new_ext(markdown, Options::ENABLE_TABLES) {
+        match event {
+            Event::Text(piece) | Event::Html(piece) | Event::InlineHtml(piece) => text += &piece,
+            Event::Code(code) => text += &format!("`{code}`"),
+            // Chinese has no spaces between words.
+            Event::SoftBreak if text.chars().next_back().and_then(UnicodeWidthChar::width) != Some(2) => text.push(' '),
+            Event::Start(Tag::TableCell) if !text.is_empty() => text += " | ",
+            Event::Start(Tag::List(first)) => {
+                blocks.extend(flush(&mut text));
+                lists.push(first);
+            }
+            Event::End(TagEnd::List(_)) => drop(lists.pop()),
+            Event::Start(Tag::Item) => match lists.last_mut() {
+                Some(Some(number)) => {
+                    text = format!("{number}. ");
+                    *number += 1;
+                }
+                _ => text = "- ".to_owned(),
+            },
+            Event::End(TagEnd::Heading(_)) => blocks.push(Block::Heading(std::mem::take(&mut text))),
+            Event::End(TagEnd::CodeBlock) => blocks.extend(from_code(&std::mem::take(&mut text))),
+            Event::HardBreak
+            | Event::Start(Tag::CodeBlock(_))
+            | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableHead | TagEnd::TableRow | TagEnd::HtmlBlock) =>
+            {
+                blocks.extend(flush(&mut text));
+            }
+            _ => {}
+        }
+    }
+    blocks
+}
+
+fn from_code(code: &str) -> Vec<Block> {
+    let mut blocks = Vec::new();
+    for line in code.lines() {
+        match blocks.last_mut() {
+            _ if story_commands::is_command(line) => blocks.push(Block::command(line)),
+            Some(Block::Code(before)) => *before += &format!("\n{line}"),
+            _ if line.is_empty() => {}
+            _ => blocks.push(Block::Code(line.to_owned())),
+        }
+    }
+    blocks
+}

@@ -1,0 +1,175 @@
+//! The commands of the plain mode. Every other line goes to the kubectl prompt.
+
+use podlab_engine::SimDuration;
+use podlab_model::{Kind, ObjectKey};
+use podlab_scenario::LessonAction;
+use podlab_session::Session;
+
+use super::PlainMode;
+use super::block::{Block, from_markdown};
+use crate::action::{Action, View};
+use crate::app::App;
+use crate::picture;
+use crate::screen::prompt::Prompt;
+use crate::screen::why::WhyScreen;
+use crate::screen::{ScreenName, fault};
+use crate::screenshot::{Keys, run_keys};
+use crate::ui_command::{TimeCommand, UiCommand};
+
+/// The longest `wait`. No input is read meanwhile.
+const WAIT_MAX: SimDuration = SimDuration::from_secs(600);
+/// The size of the screen that `keys` prints.
+const SCREEN_SIZE: (u16, u16) = (80, 24);
+/// So many columns that no sentence is wrapped.
+const UNWRAPPED: usize = 10_000;
+
+impl PlainMode {
+    /// Executes a line; returns its answer and whatever else is new.
+    pub fn enter(&mut self, app: &mut App, line: &str) -> Vec<Block> {
+        let line = line.trim();
+        let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+        let terminal = app.active.as_ref().and_then(|active| active.console.at_terminal(&active.session));
+        let stays_on_screen = std::mem::replace(&mut self.is_on_screen, word == "keys") && word == "keys";
+        if app.active.is_some() && !stays_on_screen {
+            app.show(View::Lesson);
+        }
+        let mut blocks = Vec::new();
+        match (word, rest.trim()) {
+            _ if let Some(invocation) = terminal => {
+                let keys = if line == "stop" { "\x03".to_owned() } else { format!("{line}\r") };
+                app.execute(UiCommand::TypeAtTerminal(invocation, keys.into_bytes()));
+            }
+            ("", _) => {}
+            ("help" | "?", "") => blocks = from_markdown(&app.locale.text("plain-help")),
+            ("quit", "") => app.execute(UiCommand::Quit),
+            ("home" | "language", "") => {
+                app.execute(if word == "home" { UiCommand::Leave } else { UiCommand::NextLanguage });
+                self.place = None;
+            }
+            _ if app.active.is_none() => match app.lesson_list.find(line) {
+                Ok(scenario) => app.execute(UiCommand::Play(scenario)),
+                Err(error) => blocks.push(Block::Text(error)),
+            },
+            ("story", "") => self.printed_parts.clear(),
+            ("keys", keys) => blocks.push(press_keys(app, keys)),
+            ("why", object) => blocks = why(app, object),
+            ("fault", words) => blocks = inject_fault(app, words),
+            (word, rest) => blocks.extend(session_command(app, word, rest).map(Block::Text)),
+        }
+        app.settle();
+        blocks.extend(self.poll(app));
+        blocks
+    }
+}
+
+fn session(app: &mut App) -> &mut Session {
+    app.session_mut().expect("at home, a line is the name of a lesson")
+}
+
+/// Returns a message, unless the story or kubectl answers.
+fn session_command(app: &mut App, word: &str, rest: &str) -> Option<String> {
+    let lesson = session(app).lesson();
+    let options = lesson.question().map_or(0, |question| question.options.len());
+    match (word, rest) {
+        ("next", "") if options > 0 => return Some(app.locale.text("plain-answer-first")),
+        ("next", "") if !lesson.awaits_reading() => return Some(app.locale.text("plain-goal-first")),
+        ("next", "") => app.execute(UiCommand::Lesson(LessonAction::Advance)),
+        ("hint", "") if lesson.hints_left() == 0 => return Some(app.locale.text("lesson-no-hints")),
+        ("hint", "") => app.execute(UiCommand::Lesson(LessonAction::Hint)),
+        (number, "") | ("answer", number) if let Ok(number) = number.parse::<usize>() => {
+            if !(1..=options).contains(&number) {
+                return Some(app.locale.text("plain-no-option"));
+            }
+            app.execute(UiCommand::Lesson(LessonAction::Answer(number - 1)));
+        }
+        ("stop", "") if app.is_command_running() => app.interrupt(),
+        ("stop", "") => {}
+        _ if change_time(app, word, rest) => return Some(clock(app)),
+        _ => {
+            // A command that never ends, such as `get pods -w`, gives way to the next one.
+            if app.is_command_running() {
+                app.interrupt();
+            }
+            app.stack.push(Box::new(Prompt::new("")));
+            app.dispatch(&Action::Paste(format!("{word} {rest}")));
+            app.dispatch(&Action::Enter);
+            return (!app.is_running()).then(|| clock(app));
+        }
+    }
+    None
+}
+
+/// Returns whether the line is a command about time. `wait` without a duration is kubectl's.
+fn change_time(app: &mut App, word: &str, rest: &str) -> bool {
+    let session = session(app);
+    match (word, SimDuration::parse(rest)) {
+        ("pause", _) => session.pace_mut().pause(),
+        ("resume", _) => {
+            session.look_at_present();
+            session.pace_mut().resume();
+        }
+        ("wait", Some(span)) => session.run_for(span.min(WAIT_MAX)),
+        ("rewind", Some(span)) => {
+            session.look_at(session.present().saturating_sub(span));
+            app.apply_time_command(&TimeCommand::Rewind);
+            // Its message names keys of the screens.
+            app.notification = None;
+        }
+        _ => return false,
+    }
+    true
+}
+
+fn clock(app: &App) -> String {
+    let context = app.context(ScreenName::Lesson);
+    let id = if app.is_running() { "plain-time" } else { "plain-time-paused" };
+    app.locale.with(id, &[("time", context.clock(context.now()).into())])
+}
+
+fn press_keys(app: &mut App, keys: &str) -> Block {
+    match Keys::parse(keys) {
+        Ok(keys) => {
+            // A screen reader would name every piece of a frame.
+            let text =
+                picture::text(&run_keys(app, keys, SCREEN_SIZE)).replace(|sign| ('─'..='╿').contains(&sign), " ");
+            Block::Code(text.lines().map(str::trim_end).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n"))
+        }
+        Err(error) => Block::Text(error.to_string()),
+    }
+}
+
+/// Explains `KIND/NAME [-n NAMESPACE]`. If there is no such object, the Pods are offered.
+fn why(app: &App, object: &str) -> Vec<Block> {
+    let context = app.context(ScreenName::Lesson);
+    let cluster = context.cluster().expect("a session is open");
+    let (object, namespace) = object.split_once(" -n ").unwrap_or((object, cluster.namespace()));
+    let (kind, name) = object.split_once(['/', ' ']).unwrap_or(("pod", object));
+    let key =
+        Kind::from_word(kind).map(|kind| ObjectKey::new(kind, if kind.is_namespaced() { namespace } else { "" }, name));
+    if let Some(key) = key.filter(|key| cluster.object(key).is_some()) {
+        let lines = WhyScreen::new(key).lines(&context, UNWRAPPED).into_iter().map(|line| line.to_string());
+        return lines.filter(|line| !line.trim().is_empty()).map(Block::Text).collect();
+    }
+    let pods = context.objects(Kind::Pod).iter().filter(|pod| pod.namespace() == cluster.namespace());
+    let offers = pods.map(|pod| Block::command(format!("why pod/{}", pod.name())));
+    std::iter::once(Block::Text(context.text("plain-why-which"))).chain(offers).collect()
+}
+
+/// Injects the fault of the palette that has exactly this name, or else lists those that contain the words.
+fn inject_fault(app: &mut App, words: &str) -> Vec<Block> {
+    let context = app.context(ScreenName::Lesson);
+    let mut names = Vec::new();
+    for option in fault::FaultPalette::filtered(words).options(&context) {
+        let caption = context.text(fault::caption(&option.fault));
+        let name = format!("{caption} {}", option.target).trim().to_owned();
+        if name.eq_ignore_ascii_case(words) {
+            app.execute(UiCommand::InjectFault(option.fault));
+            return Vec::new();
+        }
+        let offer = Block::command(format!("fault {}", if words.is_empty() { caption } else { name }));
+        if !names.contains(&offer) {
+            names.push(offer);
+        }
+    }
+    if names.is_empty() { vec![Block::Text(context.text("plain-no-fault"))] } else { names }
+}

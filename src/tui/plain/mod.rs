@@ -1,0 +1,121 @@
+//! The plain line mode: lines in, [`Block`]s of text out, and nothing is ever redrawn. It is for screen readers and small screens.
+//!
+//! It drives the same [`App`] as the screens do, so a user can change between the two in the middle of a lesson.
+
+mod block;
+mod commands;
+mod story;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+
+use crate::active_session::ActiveSession;
+use crate::app::App;
+use crate::console::ConsoleOutput;
+use crate::screen::{ScreenName, terminal_io};
+use crate::ui_command::{EditResult, UiCommand};
+use crate::widget::terminal_buffer::TerminalBuffer;
+pub use block::Block;
+use story::Part;
+
+/// Remembers what has been printed.
+#[derive(Default)]
+pub struct PlainMode {
+    /// `None` before the first output.
+    place: Option<Place>,
+    printed_parts: BTreeSet<Part>,
+    /// The number of the console entry that is being printed, and how many bytes of its output are.
+    printed_output: Option<(usize, usize)>,
+    /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
+    is_on_screen: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Place {
+    Home,
+    /// Sessions are numbered as they are opened.
+    Session(u64),
+}
+
+impl PlainMode {
+    /// What has happened since the last call.
+    pub fn poll(&mut self, app: &mut App) -> Vec<Block> {
+        let place = if app.active.is_some() { Place::Session(app.sessions_opened) } else { Place::Home };
+        let is_new = self.place != Some(place);
+        if is_new {
+            *self = Self { place: Some(place), ..Self::default() };
+        }
+        // Persistent messages point to the story, which is printed here anyway.
+        let message = app.notification.take().filter(|notification| !notification.is_persistent);
+        let mut blocks: Vec<Block> = message.map(|message| Block::Text(message.text)).into_iter().collect();
+        let context = app.context(ScreenName::Lesson);
+        let Some(active) = &app.active else {
+            blocks.extend(is_new.then(|| story::home(&context)).into_iter().flatten());
+            return blocks;
+        };
+        let lesson = active.session.lesson();
+        let parts = story::parts(lesson);
+        let new_parts = parts.iter().filter(|part| !self.printed_parts.contains(part));
+        let story: Vec<Block> = new_parts.flat_map(|part| story::blocks(*part, lesson, &context)).collect();
+        self.printed_parts = parts.into_iter().collect();
+        blocks.extend(self.new_output(active));
+        blocks.extend(story);
+        blocks
+    }
+
+    fn new_output(&mut self, active: &ActiveSession) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        let first = self.printed_output.map_or(0, |(number, _)| number);
+        for (number, entry) in active.console.numbered().skip_while(|(number, _)| *number < first) {
+            let (command, output) = match &entry.output {
+                ConsoleOutput::Text(text) => ("", text.as_str()),
+                ConsoleOutput::Undone(_) => continue,
+                ConsoleOutput::Invocation(invocation) => (
+                    "kubectl ",
+                    active.session.cluster().invocation(*invocation).map_or("", |running| running.output()),
+                ),
+            };
+            let printed = match self.printed_output {
+                Some((last, bytes)) if last == number => bytes,
+                _ => {
+                    blocks.push(Block::Echo(format!("{command}{}", entry.line)));
+                    0
+                }
+            };
+            // After a rewind the output may be shorter than what was printed.
+            match output.get(printed..).unwrap_or_default() {
+                "" => {}
+                new if terminal_io::uses_terminal_codes(new) => {
+                    blocks.push(Block::Output(TerminalBuffer::of(new).lines().collect::<Vec<_>>().join("\n")));
+                }
+                new => blocks.push(Block::Output(new.to_owned())),
+            }
+            self.printed_output = Some((number, output.len()));
+        }
+        blocks
+    }
+}
+
+impl App {
+    /// The text of the open editor. The caller of the plain mode lets the user edit it and calls [`App::close_editor`].
+    #[must_use]
+    pub fn edited_text(&self) -> Option<String> {
+        self.front().unsaved_edit()?.text
+    }
+
+    /// `None` cancels the edit.
+    pub fn close_editor(&mut self, text: Option<String>) {
+        if let Some(edit) = self.front().unsaved_edit() {
+            self.execute(UiCommand::FinishEdit(EditResult { text, ..edit }));
+            self.settle();
+        }
+    }
+
+    /// Whether a kubectl command runs and does not wait for the user.
+    #[must_use]
+    pub fn is_command_running(&self) -> bool {
+        let Some(ActiveSession { console, session, .. }) = &self.active else { return false };
+        console.running(session).is_some() && console.at_terminal(session).is_none() && self.edited_text().is_none()
+    }
+}

@@ -1,0 +1,85 @@
+//! Transcripts of the plain mode.
+
+use podlab_scenario::Language;
+
+use super::{Block, PlainMode, block};
+use crate::app::{App, Start};
+use crate::lesson_list::LessonList;
+use crate::locale::Locale;
+use crate::theme::Theme;
+
+struct Learner {
+    app: App,
+    plain: PlainMode,
+}
+
+impl Learner {
+    fn new() -> Self {
+        let (lessons, start) = (LessonList::built_in(None).unwrap(), Start { seed: 1, speed: 1_000 });
+        let mut app = App::new(lessons, Theme::detect(|_| None), Locale::new(Language::English), start);
+        let mut plain = PlainMode::default();
+        plain.poll(&mut app);
+        Self { app, plain }
+    }
+
+    /// Types the lines, a second apart.
+    fn types(&mut self, lines: &[&str]) -> String {
+        let mut transcript = String::new();
+        for line in lines {
+            let mut blocks = self.plain.enter(&mut self.app, line);
+            self.app.tick(1_000_000);
+            blocks.extend(self.plain.poll(&mut self.app));
+            transcript += &format!("> {line}\n");
+            transcript.extend(blocks.iter().map(Block::to_string));
+        }
+        transcript
+    }
+}
+
+#[test]
+fn a_lesson_is_played_line_by_line() {
+    let mut learner = Learner::new();
+    insta::assert_snapshot!(learner.types(&[
+        "pending-cup",
+        "pending-cpu",
+        "kubectl get deployments",
+        "next",
+        "7",
+        "1",
+        "next",
+        "next",
+        "hint",
+        "why deployment/web",
+        "scale deployment web --replicas=3",
+        "rewind 2s",
+        "set resources deployment web --requests=cpu=250m",
+        "wait 30s",
+    ]));
+    assert!(learner.types(&["home"]).contains("  pending-cpu: Full but idle (solved)\n"));
+}
+
+#[test]
+fn shells_editors_faults_and_screens_are_within_reach() {
+    let mut learner = Learner::new();
+    learner.types(&["sandbox", "run box --image=busybox -- sleep 999", "wait 20s", "vi a.txt"]);
+    assert_eq!(learner.app.edited_text().as_deref(), Some(""));
+    learner.app.close_editor(Some("hello\n".to_owned()));
+    insta::assert_snapshot!(learner.types(&[
+        "cat a.txt",
+        "exec -it box -- sh",
+        "echo $((6*7))",
+        "exit",
+        "get pod box -w",
+        "stop",
+        "fault cordon",
+        "fault cordon node-2",
+        "fault nonsense",
+        "keys : 'nodes' enter",
+    ]));
+}
+
+#[test]
+fn markup_and_control_characters_of_a_scenario_stay_text() {
+    let blocks = block::from_markdown("<b>bold</b> \u{1b}]0;title\u{7} [link](javascript:x)\n\n1. one\n2. two");
+    assert_eq!(blocks.iter().map(Block::to_string).collect::<String>(), "<b>bold</b> ]0;title link\n1. one\n2. two\n");
+}
