@@ -28,6 +28,8 @@ pub struct Arguments {
 pub enum Command {
     /// Play a scenario in the app
     Play(Play),
+    /// Open the app in a browser: serves it on this computer until Ctrl-C
+    Web(Web),
     /// Run a scenario without the app: one line per event; exit code 0 only when every goal is reached
     Run(Run),
     /// List the scenarios that come with podlab
@@ -81,6 +83,20 @@ pub struct Play {
     /// Answer the Kubernetes API beside the screen, for the real kubectl (the key K does the same).
     #[arg(long)]
     pub serve: bool,
+}
+
+/// Arguments of `web`.
+#[derive(Debug, Args)]
+pub struct Web {
+    /// Only print the address; start no browser.
+    #[arg(long)]
+    pub no_open: bool,
+    /// Where to listen [default: 127.0.0.1:7635, or a free port if that is taken].
+    #[arg(long, value_name = "ADDRESS:PORT")]
+    pub listen: Option<SocketAddr>,
+    /// The folder of the site [default: the one that came with podlab].
+    #[arg(long, value_name = "FOLDER", env = "PODLAB_SITE")]
+    pub site: Option<PathBuf>,
 }
 
 /// Arguments of `run`.

@@ -33,6 +33,7 @@ pub mod terminal;
 pub mod test;
 pub mod timeline;
 pub mod trace;
+pub mod web;
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -93,6 +94,7 @@ fn dispatch(arguments: Arguments, out: &mut dyn Write) -> Result<u8, Failure> {
         Some(Command::Trace(args)) => trace::trace(&args, out),
         Some(Command::Proxies(args)) => proxies::proxies(&args, out),
         Some(Command::Serve(args)) => serve::serve(&args, out),
+        Some(Command::Web(args)) => web::web(&args, out),
         Some(Command::Sh(args)) => sh::sh(&args, out),
         Some(Command::Fidelity(args)) => fidelity::fidelity(&args, out),
         Some(Command::Bench(args)) => bench::bench(&args, out),

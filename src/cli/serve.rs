@@ -109,7 +109,7 @@ fn start_time() -> String {
 }
 
 /// The address as a client on this machine reaches it.
-fn reachable(address: SocketAddr) -> SocketAddr {
+pub(super) fn reachable(address: SocketAddr) -> SocketAddr {
     let loopback =
         if address.is_ipv4() { IpAddr::from([127, 0, 0, 1]) } else { IpAddr::from(std::net::Ipv6Addr::LOCALHOST) };
     if address.ip().is_unspecified() { SocketAddr::new(loopback, address.port()) } else { address }

@@ -1,8 +1,6 @@
 //! The file `progress.json`: which scenarios a learner has solved.
 
-use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
@@ -34,21 +32,6 @@ pub trait ProgressStore {
 
     /// After an error the store holds what it held before.
     fn save(&self, progress: &Progress) -> Result<(), String>;
-}
-
-/// Progress in memory. Clones share it, so that the owner of one sees what the app saves.
-#[derive(Clone, Debug, Default)]
-pub struct MemoryStore(pub Rc<RefCell<Progress>>);
-
-impl ProgressStore for MemoryStore {
-    fn load(&self) -> Result<Progress, String> {
-        Ok(self.0.borrow().clone())
-    }
-
-    fn save(&self, progress: &Progress) -> Result<(), String> {
-        self.0.replace(progress.clone());
-        Ok(())
-    }
 }
 
 impl Progress {

@@ -28,7 +28,7 @@ pub struct ActiveSession {
 impl ActiveSession {
     #[must_use]
     pub fn new(session: Session) -> Self {
-        let console = Console::default();
+        let console = Console::of(&session);
         let mut active =
             Self { session, other: None, is_fork: false, console, object_cache: ObjectCache::default(), epoch: 1 };
         active.refresh();

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use podlab_session::Session;
+use podlab_session::{Input, Session};
 
 /// The length of the history.
 const ENTRIES_MAX: usize = 500;
@@ -38,6 +38,18 @@ pub struct Console {
 }
 
 impl Console {
+    /// The lines that a replayed session has run at the prompt.
+    #[must_use]
+    pub fn of(session: &Session) -> Self {
+        let mut console = Self::default();
+        for entry in session.learner_inputs() {
+            if let Input::AtTerminal { invocation, line, .. } = &entry.input {
+                console.push(line, ConsoleOutput::Invocation(*invocation), session.lesson().current());
+            }
+        }
+        console
+    }
+
     pub fn push(&mut self, line: &str, output: ConsoleOutput, step: usize) {
         if self.entries.len() >= ENTRIES_MAX {
             self.entries.remove(0);

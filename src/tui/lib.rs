@@ -27,6 +27,7 @@ pub mod app;
 pub mod cause_sentence;
 pub mod completion;
 pub mod console;
+mod embedding;
 pub mod event;
 pub mod execute;
 pub mod explanation;

@@ -37,6 +37,7 @@ pub mod reply;
 pub mod server;
 pub mod serving;
 pub mod session_channel;
+pub mod site;
 pub mod spdy;
 pub mod upgrade;
 pub mod users;

@@ -9,6 +9,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 mod admission;
 /// Sessions as text, and their replay.
 mod attempt;
+/// The WebAssembly module in Node, the page in Chromium, and `podlab web`.
+mod browser;
 /// Smoke tests of a whole cluster.
 mod cluster;
 /// The controller manager against an API server, with stand-ins for scheduler and kubelets.

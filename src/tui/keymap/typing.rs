@@ -28,7 +28,9 @@ pub(super) fn typing() -> Vec<Entry> {
         entry(key(KeyCode::Esc), Action::Back, "key-close", typed, 1),
         risky(ctrl('s'), Action::Save, "key-save", editor, 0),
         entry(key(KeyCode::Esc), Action::Back, "key-give-up", editor, 0),
-        entry(ctrl('t'), Action::NextPane, "key-story", editor, 1),
+        entry(ctrl('g'), Action::NextPane, "key-story", editor, 1),
+        // Browsers keep this one for themselves.
+        entry(ctrl('t'), Action::NextPane, "key-story", editor, 9),
         entry(ctrl('k'), of_editor('k'), "key-cut-line", editor, 2),
         entry(ctrl('u'), of_editor('u'), "key-undo", editor, 3),
         entry(ctrl('c'), Action::Interrupt, "key-give-up", editor, 9),

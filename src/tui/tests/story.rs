@@ -8,7 +8,7 @@ use crate::lesson_list::LessonList;
 use crate::locale::Locale;
 use crate::picture;
 use podlab_scenario::{Language, catalog, load};
-use podlab_session::Session;
+use podlab_session::{Progress, ProgressStore, Session};
 
 /// A lesson of two steps, each solved by creating a namespace.
 const TEA: &str = r#"
@@ -76,9 +76,24 @@ fn seen(keys: &str, size: (u16, u16)) -> String {
     picture::text(&frame(&mut tea(), keys, size))
 }
 
+/// Clones share the progress, as two starts of the app share a file.
+#[derive(Clone, Default)]
+struct MemoryStore(std::rc::Rc<std::cell::RefCell<Progress>>);
+
+impl ProgressStore for MemoryStore {
+    fn load(&self) -> Result<Progress, String> {
+        Ok(self.0.borrow().clone())
+    }
+
+    fn save(&self, progress: &Progress) -> Result<(), String> {
+        self.0.replace(progress.clone());
+        Ok(())
+    }
+}
+
 #[test]
 fn home_remembers_which_lesson_was_played_last() {
-    let store = podlab_session::progress::MemoryStore::default();
+    let store = MemoryStore::default();
     let lesson_list = || {
         let lessons = ["one-roof", "hello-pod", "naked-pod"].map(|name| catalog::find(name).unwrap().unwrap());
         LessonList::open(lessons.to_vec(), Some(Box::new(store.clone()))).unwrap()

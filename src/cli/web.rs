@@ -1,0 +1,61 @@
+//! `podlab web`: serves the browser version on this computer.
+
+use std::io::Write;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::path::PathBuf;
+
+use anyhow::{Context, ensure};
+
+use podlab_wire::site::Site;
+
+use super::args;
+use super::failure::Failure;
+use super::serve::reachable;
+
+/// Browsers keep progress by address, so the port is always the same if it can be.
+const DEFAULT_PORT: u16 = 7635;
+/// Where the site is, seen from the program's folder: in a package, and in cargo's target folder.
+const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
+
+pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
+    let folder = site_folder(args.site.clone())?;
+    let site = Site::read(&folder).with_context(|| folder.display().to_string())?;
+    let listener = listen(args.listen)?;
+    let address = reachable(listener.local_addr()?);
+    let url = format!("http://{address}/");
+    writeln!(out, "{url}")?;
+    if args.listen.is_none() && address.port() != DEFAULT_PORT {
+        writeln!(out, "Port {DEFAULT_PORT} is taken. The browser keeps separate progress for this address.")?;
+    }
+    if !args.no_open && open::that_detached(&url).is_err() {
+        writeln!(out, "No browser could be started; open the address in one.")?;
+    }
+    out.flush()?;
+    site.serve(listener)?;
+    Ok(0)
+}
+
+fn listen(address: Option<SocketAddr>) -> anyhow::Result<TcpListener> {
+    let defaults = [DEFAULT_PORT, 0].map(|port| SocketAddr::from((Ipv4Addr::LOCALHOST, port)));
+    let addresses = if address.is_some() { address.as_slice() } else { &defaults };
+    TcpListener::bind(addresses)
+        .with_context(|| format!("cannot listen at {} (--listen takes another address)", addresses[0]))
+}
+
+fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
+    let is_site = |folder: &PathBuf| folder.join("service-worker.js").is_file();
+    if let Some(folder) = given {
+        ensure!(
+            is_site(&folder),
+            "{}: this is no site of podlab; `node web/build.mjs FOLDER` makes one",
+            folder.display()
+        );
+        return Ok(folder);
+    }
+    // pipx and uv link the program into another folder.
+    let program = std::env::current_exe()?.canonicalize()?;
+    SITE_FOLDERS.map(|folder| program.with_file_name(folder)).into_iter().find(is_site).context(
+        "this podlab came without its browser version; install a package, or run `node web/build.mjs` in the source folder \
+         and name the result with --site",
+    )
+}

@@ -1,0 +1,61 @@
+//! Serves the static files of the browser version over HTTP.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::net::TcpListener;
+use std::path::Path;
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use axum::http::{StatusCode, Uri, header};
+use axum::response::{IntoResponse, Response};
+use axum::routing::get;
+
+/// The files of one folder, by name. They are read once, so no request can name a path on the disk.
+pub struct Site(BTreeMap<String, Bytes>);
+
+impl Site {
+    pub fn read(folder: &Path) -> io::Result<Self> {
+        let mut files = BTreeMap::new();
+        for entry in std::fs::read_dir(folder)? {
+            let entry = entry?;
+            if entry.path().is_file() {
+                files.insert(format!("/{}", entry.file_name().display()), std::fs::read(entry.path())?.into());
+            }
+        }
+        Ok(Self(files))
+    }
+
+    /// Serves until the process ends.
+    pub fn serve(self, listener: TcpListener) -> io::Result<()> {
+        listener.set_nonblocking(true)?;
+        let site = Arc::new(self);
+        let service = get(move |uri: Uri| std::future::ready(site.respond(uri.path())));
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        runtime.block_on(async { axum::serve(tokio::net::TcpListener::from_std(listener)?, service).await })
+    }
+
+    fn respond(&self, path: &str) -> Response {
+        let path = if path == "/" { "/index.html" } else { path };
+        let Some(bytes) = self.0.get(path) else {
+            return (StatusCode::NOT_FOUND, "404 page not found\n").into_response();
+        };
+        let (content_type, caching) = match path.rsplit('.').next() {
+            Some("html") => ("text/html; charset=utf-8", "no-cache"),
+            Some("js") => ("text/javascript", "no-cache"),
+            Some("css") => ("text/css", "no-cache"),
+            Some("json") => ("application/json", "no-cache"),
+            Some("svg") => ("image/svg+xml", "no-cache"),
+            Some("wasm") => ("application/wasm", "no-cache"),
+            // The name of the module contains its hash.
+            Some("bin") => ("application/octet-stream", "max-age=31536000, immutable"),
+            _ => ("text/plain; charset=utf-8", "no-cache"),
+        };
+        let headers = [
+            (header::CONTENT_TYPE, content_type),
+            (header::CACHE_CONTROL, caching),
+            (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        ];
+        (headers, bytes.clone()).into_response()
+    }
+}

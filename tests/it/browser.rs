@@ -1,0 +1,89 @@
+//! The browser version, whose site `PODLAB_SITE` names. The gate builds one; without one these tests say that they are skipped.
+
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::process::{Command, Stdio};
+use std::sync::Arc;
+
+use podlab::engine::SimDuration;
+use podlab::scenario::catalog;
+use podlab::scenario::run::Run;
+use podlab::session::history::history;
+use serde_json::{Value, json};
+
+#[expect(clippy::disallowed_methods, reason = "tests look at the machine that they run on")]
+fn node(script: &str) -> Option<Command> {
+    if std::env::var_os("PODLAB_SITE").is_none() {
+        // Not `eprintln!`, which the test harness hides.
+        let message = format!("SKIPPED {script}: run `node web/build.mjs` and set PODLAB_SITE=target/site\n");
+        std::io::stderr().write_all(message.as_bytes()).unwrap();
+        return None;
+    }
+    let mut command = Command::new("node");
+    command.arg(script);
+    Some(command)
+}
+
+#[test]
+fn every_solution_has_the_same_history_in_the_module() {
+    let Some(mut node) = node("web/tests/histories.mjs") else { return };
+    let mut node = node.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+    let mut replies = BufReader::new(node.stdout.take().unwrap()).lines();
+    for scenario in catalog::all().unwrap() {
+        for (index, solution) in scenario.spec().solutions.iter().enumerate() {
+            let name = format!("{} by {}", scenario.name(), solution.name);
+            let request = json!({"type": "history", "name": scenario.name(), "solution": index});
+            writeln!(node.stdin.as_ref().unwrap(), "{request}").unwrap();
+
+            let mut run = Run::open(Arc::clone(&scenario), 1).unwrap();
+            run.run_all(&solution.run).unwrap();
+            assert!(run.run_until_solved(SimDuration::from_secs(600)), "{name}");
+            let history = history(run.cluster());
+            let causes = history.entries().iter().map(|entry| format!("{} {}", entry.at.as_micros(), entry.line));
+            let native: Vec<String> = causes.chain(run.transcript().iter().map(|entry| entry.output.clone())).collect();
+
+            let reply: Value = serde_json::from_str(&replies.next().unwrap().unwrap()).unwrap();
+            let module = reply["response"]["history"].as_array().unwrap_or_else(|| panic!("{name}: {reply}"));
+            assert_eq!(native.iter().zip(module).find(|(native, module)| native != module), None, "{name}");
+            assert_eq!(native.len(), module.len(), "{name}");
+        }
+    }
+    assert!(node.wait().unwrap().success());
+}
+
+#[test]
+fn the_page_works_in_chromium() {
+    let Some(mut node) = node("web/tests/page.test.mjs") else { return };
+    let output = node.output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
+}
+
+#[test]
+fn podlab_web_prints_its_address_and_serves_only_the_site() {
+    let folder = tempfile::tempdir().unwrap();
+    let site = folder.path().join("site");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_podlab"));
+    command.args(["web", "--no-open", "--listen", "127.0.0.1:0", "--site"]).arg(&site);
+    let refused = command.output().unwrap();
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("node web/build.mjs"));
+
+    std::fs::create_dir(&site).unwrap();
+    for name in ["site/index.html", "site/service-worker.js", "private.txt"] {
+        std::fs::write(folder.path().join(name), name).unwrap();
+    }
+    let mut server = command.stdout(Stdio::piped()).spawn().unwrap();
+    let url = BufReader::new(server.stdout.as_mut().unwrap()).lines().next().unwrap().unwrap();
+    let [page, script, outside] = ["/", "/service-worker.js", "/../private.txt"].map(|path| {
+        let (mut stream, mut response) =
+            (TcpStream::connect(&url["http://".len()..url.len() - 1]).unwrap(), String::new());
+        write!(stream, "GET {path} HTTP/1.0\r\n\r\n").unwrap();
+        stream.read_to_string(&mut response).unwrap();
+        response
+    });
+    server.kill().unwrap();
+    server.wait().unwrap();
+    assert!(page.contains("text/html") && page.ends_with("site/index.html"), "{page}");
+    assert!(script.contains("text/javascript"), "{script}");
+    assert!(outside.starts_with("HTTP/1.0 404"), "{outside}");
+}

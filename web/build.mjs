@@ -1,0 +1,112 @@
+#!/usr/bin/env node
+// Builds the browser version into a folder of static files.
+
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import fs from "node:fs";
+import path from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import zlib from "node:zlib";
+
+const USAGE = `Usage: node web/build.mjs [--quick] [FOLDER]
+
+Builds the site into FOLDER (default: target/site).
+  --quick   compress in seconds instead of a minute; the download is a quarter larger`;
+const TARGET = "wasm32-unknown-unknown";
+// The limits on nesting in scripts and expressions need more than the default of 1 MiB.
+const STACK_BYTES = 4 << 20;
+// A scenario that needs more ends with a message before the browser kills the tab.
+const MEMORY_BYTES = 1 << 30;
+const LIBRARY_FILES = {
+  "xterm.js": "@xterm/xterm/lib/xterm.mjs",
+  "xterm.css": "@xterm/xterm/css/xterm.css",
+  "xterm-fit.js": "@xterm/addon-fit/lib/addon-fit.mjs",
+  "xterm-unicode.js": "@xterm/addon-unicode11/lib/addon-unicode11.mjs",
+  "brotli.js": "brotli-dec-wasm/pkg/brotli_dec_wasm.js",
+  "brotli.wasm": "brotli-dec-wasm/pkg/brotli_dec_wasm_bg.wasm",
+};
+const LICENSE_FILES = [
+  "@xterm/xterm/LICENSE",
+  "@xterm/addon-fit/LICENSE",
+  "@xterm/addon-unicode11/LICENSE",
+  "brotli-dec-wasm/LICENSE-MIT.txt",
+];
+
+const here = path.dirname(fileURLToPath(import.meta.url));
+const read = (...names) => fs.readFileSync(path.join(here, ...names));
+const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), createHash("sha256")).digest("hex").slice(0, 16);
+
+function fail(message) {
+  console.error(`error: ${message}`);
+  process.exit(2);
+}
+
+/** @returns {string} the standard output */
+function run(command, ...args) {
+  // On Windows npm is a batch file.
+  const shell = command === "npm" && process.platform === "win32";
+  const options = { cwd: here, shell, encoding: "utf8", maxBuffer: Infinity, stdio: ["ignore", "pipe", "inherit"] };
+  const result = spawnSync(command, args, options);
+  if (result.status !== 0) fail(result.error ? `${command} is not installed` : `${command} ${args[0]} failed`);
+  return result.stdout.trim();
+}
+
+function compileModule(targetFolder) {
+  if (!fs.existsSync(run("rustc", "--print", "target-libdir", "--target", TARGET))) {
+    fail(`Rust's standard library for WebAssembly is missing. Install it:
+  rustup target add ${TARGET}
+or, without rustup, put this toolchain first in PATH:
+  micromamba create -p FOLDER -c conda-forge rust=1.96 rust-std-${TARGET}=1.96`);
+  }
+  const cargo = ["rustc", "--locked", "--package=podlab-web", "--profile=web", `--target=${TARGET}`, "--crate-type=cdylib"];
+  const linker = [`-zstack-size=${STACK_BYTES}`, `--max-memory=${MEMORY_BYTES}`];
+  run("cargo", ...cargo, "--", ...linker.map((argument) => `-Clink-arg=${argument}`));
+  return fs.readFileSync(path.join(targetFolder, TARGET, "web", "podlab_web.wasm"));
+}
+
+function licenses() {
+  const python = process.platform === "win32" ? "python" : "python3";
+  return [
+    read("../LICENSE-MIT"),
+    run(python, "../packaging/third-party-licenses", TARGET, "podlab-web"),
+    ...LICENSE_FILES.map((file) => `${path.dirname(file)}\n\n${read("node_modules", file)}`),
+  ].join(`\n${"=".repeat(80)}\n`);
+}
+
+/** @returns {Map<string, Buffer | string>} the contents of the site, by file name */
+function siteFiles(module, isQuick) {
+  const files = new Map(fs.readdirSync(path.join(here, "page")).map((name) => [name, read("page", name)]));
+  for (const [name, source] of Object.entries(LIBRARY_FILES)) files.set(name, read("node_modules", source));
+  files.set("licenses.txt", licenses());
+
+  // The page unpacks the module itself, since plain file servers do not compress. A name with .br would make some of them
+  // send a Content-Encoding.
+  const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN } = zlib.constants;
+  const packed = zlib.brotliCompressSync(module, { params: { [BROTLI_PARAM_QUALITY]: isQuick ? 5 : 11, [BROTLI_PARAM_LGWIN]: 24 } });
+  const name = `podlab-${hash(packed)}.bin`;
+  files.set(name, packed);
+  files.set("module-file.js", `export default ${JSON.stringify({ name, bytes: packed.length })};\n`);
+
+  const site = { version: hash(...files.values()), files: [...files.keys()] };
+  files.set("service-worker.js", `const SITE = ${JSON.stringify(site)};\n${files.get("service-worker.js")}`);
+  return files;
+}
+
+const { values, positionals } = parseArgs({ strict: false });
+if (positionals.length > 1 || Object.keys(values).some((option) => option !== "quick")) {
+  console.log(USAGE);
+  process.exit(values.help || values.h ? 0 : 2);
+}
+const targetFolder = JSON.parse(run("cargo", "metadata", "--no-deps", "--format-version=1")).target_directory;
+const folder = path.resolve(positionals[0] ?? path.join(targetFolder, "site"));
+const present = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
+if (present.includes("index.html") && !present.includes("module-file.js")) fail(`${folder} holds another site; name an empty folder`);
+
+const module = compileModule(targetFolder);
+run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
+const files = siteFiles(module, values.quick);
+fs.mkdirSync(folder, { recursive: true });
+for (const old of present.filter((name) => /^podlab-[0-9a-f]{16}\.bin$/.test(name))) fs.rmSync(path.join(folder, old));
+for (const [name, contents] of files) fs.writeFileSync(path.join(folder, name), contents);
+console.log(folder);

@@ -1,0 +1,49 @@
+// Files that the user gives to the page or takes from it.
+
+import { text } from "./texts.js";
+
+// An attempt holds its scenario, and browsers store about 5 MB for a site.
+const FILE_BYTES_MAX = 1_000_000;
+
+/**
+ * @param {File} file
+ * @returns {Promise<string>} rejected with a message for the user
+ */
+export async function readText(file) {
+  if (file.size > FILE_BYTES_MAX) throw new Error(`${file.name}: ${text("tooLarge")}`);
+  try {
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    // Windows PowerShell writes UTF-16 with a byte order mark.
+    const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]] ?? "utf-8";
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error(`${file.name}: ${text("notText")}`);
+  }
+}
+
+/**
+ * @param {string} name
+ * @param {string} json
+ */
+export function download(name, json) {
+  const href = `data:application/json,${encodeURIComponent(json)}`;
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+}
+
+/**
+ * @param {HTMLInputElement} input
+ * @param {(file: File) => void} listener for a file that is chosen with `input` or dropped on the page
+ */
+export function onFile(input, listener) {
+  input.onchange = () => {
+    if (input.files[0]) listener(input.files[0]);
+    // An author opens the same file again after each change.
+    input.value = "";
+  };
+  addEventListener("dragover", (event) => event.preventDefault());
+  addEventListener("drop", (event) => {
+    if (event.dataTransfer.files.length === 0) return;
+    event.preventDefault();
+    listener(event.dataTransfer.files[0]);
+  });
+}

@@ -1,0 +1,192 @@
+// Connects the simulation with the two views, the address, the storage and the menu.
+
+import { download, onFile, readText } from "./files.js";
+import { Simulation } from "./simulation.js";
+import { load, onStoredByOtherTab, setAside, store } from "./storage.js";
+import { text, translatePage } from "./texts.js";
+
+/** How far a lesson is rewound after the first and the second crash in a row. After the third it is closed. */
+const REWIND_SECONDS = [1, 60];
+/** Crashes that are further apart are not in a row. */
+const CRASH_INTERVAL_MILLIS = 120_000;
+
+const $ = (selector) => document.querySelector(selector);
+const send = (request) => simulation.send(request);
+const attemptKey = (lesson) => `attempt:${lesson}`;
+const prefersLight = matchMedia("(prefers-color-scheme: light)");
+
+let simulation;
+const views = {};
+let viewName = load("view") ?? (matchMedia("(max-width: 700px), (pointer: coarse)").matches ? "text" : "terminal");
+/** The last response. */
+let state;
+/** Whether the page has asked for the lesson that opens next, and not the learner at home. */
+let isOpening = false;
+/** The lesson to go on with after a crash. */
+let recoverable = null;
+let crashes = { count: 0, at: 0 };
+let hasWarnedOfStorage = false;
+
+function notify(...lines) {
+  $("#notice").hidden = false;
+  $("#notice p").textContent = lines.filter(Boolean).join("\n");
+}
+
+/** @param {number | null} percent null hides the bar */
+function showProgress(percent) {
+  $("#loading").hidden = percent === null;
+  if (percent !== null) $("progress").value = percent;
+}
+
+function keep(key, value) {
+  if (store(key, value) || hasWarnedOfStorage) return;
+  hasWarnedOfStorage = true;
+  notify(text("notStored"));
+}
+
+function onResponse(response) {
+  const previous = state;
+  state = response;
+  const { lesson, replayPercent } = response;
+  if (response.language !== document.documentElement.lang) translatePage(response.language);
+  if (response.error) notify(response.error);
+  if (response.progress) keep("progress", response.progress);
+  showProgress(replayPercent);
+  views[viewName]?.show(response);
+
+  if (lesson !== previous.lesson) {
+    // As in the terminal, leaving a lesson ends its attempt. A link to another lesson does not.
+    if (lesson === null) store(attemptKey(previous.lesson), null);
+    store("lesson", lesson);
+    recoverable = lesson;
+    showAddress();
+    if (lesson !== null && !isOpening && previous.replayPercent === null && load(attemptKey(lesson))) return resume(lesson);
+  }
+  if (response.attempt && replayPercent === null) keep(attemptKey(lesson), response.attempt);
+}
+
+function showAddress() {
+  const hash = state.lesson === null ? "" : `#${encodeURIComponent(state.lesson)}`;
+  history.replaceState(null, "", location.pathname + location.search + hash);
+  document.title = state.lesson === null ? "podlab" : `${state.lesson} · podlab`;
+}
+
+/** @returns {Promise<boolean>} whether the module has accepted the request */
+async function open(request) {
+  isOpening = true;
+  const { error } = await send(request);
+  isOpening = false;
+  return !error;
+}
+
+async function resume(lesson, rewindSeconds) {
+  recoverable = lesson;
+  const isResumed = await open({ type: "resume", attempt: load(attemptKey(lesson)), rewindSeconds });
+  if (!isResumed) setAside(attemptKey(lesson));
+  return isResumed;
+}
+
+/** `#NAME` goes on with a lesson or begins it; `#NAME@30s` begins it, paused at that instant. */
+async function followAddress() {
+  // Unlike decodeURIComponent, this accepts a stray percent sign.
+  const [linked, at] = new URLSearchParams(`link=${location.hash.slice(1)}`).get("link").split("@");
+  const name = linked || (state.lesson === null && load("lesson"));
+  const goesOn = name && load(attemptKey(name)) && !(at && confirm(text("replace")));
+  const isResumed = goesOn && (await resume(name));
+  if (!isResumed && linked) await open({ type: "open", name, at });
+  if (state.replayPercent === null) showAddress();
+}
+
+async function startSimulation() {
+  state = { lesson: null, replayPercent: null };
+  isOpening = false;
+  simulation = new Simulation({ onDownload: showProgress, onResponse, onCrash });
+  const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
+  if (error) setAside("progress");
+}
+
+async function onCrash(kind, detail) {
+  crashes = { count: Date.now() - crashes.at < CRASH_INTERVAL_MILLIS ? crashes.count + 1 : 0, at: Date.now() };
+  const rewindSeconds = REWIND_SECONDS[crashes.count];
+  const hasAttempt = recoverable !== null && load(attemptKey(recoverable)) !== null;
+  const hasEverAnswered = "language" in state;
+  notify(text(kind), hasEverAnswered && hasAttempt && rewindSeconds && text("recovered"), detail);
+  if (!hasEverAnswered) return showProgress(null);
+  await startSimulation();
+  if (hasAttempt && rewindSeconds) await resume(recoverable, rewindSeconds);
+  else if (hasAttempt) setAside(attemptKey(recoverable));
+  await showView(viewName);
+}
+
+/** A view is loaded when it is first needed: a phone never downloads xterm.js before the lesson is there. */
+async function loadView(name) {
+  const { TextView, TerminalView } = await (name === "text" ? import("./text-view.js") : import("./terminal-view.js"));
+  return (views[name] ??= new (TextView ?? TerminalView)(send));
+}
+
+async function showView(name) {
+  const view = await loadView(name);
+  viewName = name;
+  for (const other of Object.values(views)) other.element.hidden = other !== view;
+  $("#view").dataset.text = name === "text" ? "terminalView" : "textView";
+  translatePage();
+  view.focus();
+  await view.connect();
+}
+
+function applyTheme() {
+  const chosen = load("theme");
+  document.documentElement.classList.toggle("light", chosen ? chosen === "light" : prefersLight.matches);
+  views.terminal?.applyTheme();
+}
+
+/** @param {File} file a scenario, or a progress.json */
+async function openFile(file) {
+  $("#notice").hidden = true;
+  const contents = await readText(file).catch((error) => notify(error.message));
+  if (contents === undefined) return;
+  const request = { file: file.name, text: contents };
+  if (file.name.endsWith(".json") && !contents.includes('"apiVersion"')) {
+    const { error } = await send({ type: "mergeProgress", ...request });
+    if (!error) notify(text("imported"));
+  } else {
+    showProgress(0);
+    await open({ type: "openFile", ...request });
+  }
+}
+
+$("#view").onclick = () => {
+  store("view", viewName === "text" ? "terminal" : "text");
+  showView(load("view"));
+};
+$("#theme").onclick = () => {
+  store("theme", document.documentElement.classList.contains("light") ? "dark" : "light");
+  applyTheme();
+};
+$("#open").onclick = $("#import").onclick = () => $("#file").click();
+$("#export").onclick = () => download("progress.json", load("progress") ?? "{}");
+$("#menu").onclick = () => {
+  $("#menu").hidePopover();
+  views[viewName]?.focus();
+};
+$("#notice button").onclick = () => {
+  $("#notice").hidden = true;
+  views[viewName]?.focus();
+};
+prefersLight.onchange = applyTheme;
+onFile($("#file"), openFile);
+onStoredByOtherTab("progress", (progress) => send({ type: "mergeProgress", file: "progress", text: progress }));
+addEventListener("hashchange", followAddress);
+addEventListener("beforeunload", (event) => {
+  if (state.hasUnsavedWork) event.preventDefault();
+});
+
+applyTheme();
+translatePage();
+// Not awaited: after a crash in here, `onCrash` takes over.
+Promise.all([startSimulation(), loadView(viewName)])
+  .then(followAddress)
+  .then(() => showView(viewName))
+  // Last, so that the service worker finds the module in the HTTP cache. Without one the page works, but only online.
+  .then(() => navigator.serviceWorker?.register("service-worker.js").catch(console.warn))
+  .catch((error) => notify(text("notLoaded"), error.message));

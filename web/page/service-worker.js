@@ -1,0 +1,27 @@
+// Keeps the site for use offline. The build puts `SITE`, its version and files, before this text.
+//
+// A new version takes over when the last tab of the old one has closed, so a page never mixes the files of two.
+
+// Several copies of the site may share an origin.
+const PREFIX = `podlab ${registration.scope} `;
+const CACHE = PREFIX + SITE.version;
+
+async function install() {
+  // Only the module has its hash in its name. Some hosts redirect index.html to the folder.
+  const request = (name) => new Request(name.replace("index.html", "./"), { cache: name.endsWith(".bin") ? "force-cache" : "no-cache" });
+  await (await caches.open(CACHE)).addAll(SITE.files.map(request));
+}
+
+async function activate() {
+  const outdated = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== CACHE);
+  await Promise.all([...outdated.map((name) => caches.delete(name)), clients.claim()]);
+}
+
+async function respond(request) {
+  const options = { cacheName: CACHE, ignoreSearch: true, ignoreVary: true };
+  return (await caches.match(request.url.replace("/index.html", "/"), options)) ?? fetch(request);
+}
+
+addEventListener("install", (event) => event.waitUntil(install()));
+addEventListener("activate", (event) => event.waitUntil(activate()));
+addEventListener("fetch", (event) => event.respondWith(respond(event.request)));

@@ -1,0 +1,66 @@
+// A plain file server with the site under a sub-path, and Chromium with a new profile for each test.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import fs from "node:fs";
+import http from "node:http";
+import path from "node:path";
+import { chromium } from "playwright-core";
+
+const SUB_PATH = "/courses/podlab/";
+const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
+
+function findChromium() {
+  const names = ["chromium", "google-chrome", "chromium-browser"];
+  const candidates = process.env.PATH.split(path.delimiter).flatMap((folder) => names.map((name) => path.join(folder, name)));
+  return process.env.CHROMIUM ?? candidates.find(fs.existsSync) ?? assert.fail("no Chromium in PATH; set CHROMIUM");
+}
+
+async function serve(site) {
+  const server = http.createServer(({ url }, response) => {
+    const name = url.slice(SUB_PATH.length) || "index.html";
+    if (!url.startsWith(SUB_PATH) || !fs.readdirSync(site).includes(name)) return response.writeHead(404).end();
+    response.writeHead(200, { "Content-Type": TYPES[path.extname(name)] ?? "application/octet-stream" });
+    response.end(fs.readFileSync(path.join(site, name)));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return server;
+}
+
+/** Runs `play` with a new visitor. Fails on errors of the page, violations of its policy and requests to other places. */
+export async function visit(options, play) {
+  const server = await serve(process.env.PODLAB_SITE);
+  const url = `http://127.0.0.1:${server.address().port}${SUB_PATH}`;
+  const stopServer = () => server.close().closeAllConnections();
+  const defaults = { executablePath: findChromium(), args: ["--disable-gpu"], locale: "en-US", colorScheme: "dark" };
+  const context = await chromium.launchPersistentContext("", { ...defaults, ...options });
+  context.setDefaultTimeout(60_000);
+  const [page] = context.pages();
+  const problems = [];
+  page.on("pageerror", (error) => problems.push(error.stack));
+  page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+  context.on("request", (request) => request.url().startsWith(url) || problems.push(request.url()));
+
+  const sees = (text, tab = page) => tab.locator(".xterm-rows, #log, #notice").filter({ hasText: text, visible: true }).first().waitFor();
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const drop = (name, text) =>
+    page.evaluate(([name, text]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], name));
+      dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    }, [name, text]);
+  const pictures = process.env.PODLAB_PICTURES;
+  const picture = (name) => pictures && page.screenshot({ path: path.join(pictures, `${name}.png`), caret: "initial" });
+  try {
+    await play({ context, page, url, sees, press, drop, picture, stopServer });
+    assert.deepEqual(problems, []);
+  } catch (error) {
+    console.error(problems, await page.locator("body").innerText().catch(String));
+    throw error;
+  } finally {
+    await context.close();
+    stopServer();
+  }
+}

@@ -1,0 +1,178 @@
+// The site in headless Chromium. PODLAB_SITE names the site; pictures go to the folder PODLAB_PICTURES, if it is set.
+
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { test } from "node:test";
+import { visit } from "./harness.mjs";
+
+const SOLUTION = "set resources deployment web --requests=cpu=250m";
+const PHONE = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true, colorScheme: "light" };
+
+const scenario = (spec) => `apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: mine}
+spec:
+  title: Mine
+  minutes: 1
+  ${spec}
+  solutions: []
+`;
+
+test("a lesson is played by keyboard from home to solved, with a reload in the middle and no server after it", () =>
+  visit({}, async ({ context, page, url, sees, press, picture, stopServer }) => {
+    await page.goto(url);
+    await sees("Scenarios");
+    await picture("home");
+    const selected = page.locator(".xterm-rows > div", { hasText: "▶" });
+    for (let row; !(row = await selected.innerText()).includes("Full but idle"); ) {
+      await press("ArrowDown");
+      await selected.filter({ hasNotText: row }).waitFor();
+    }
+    await press("Enter");
+    await sees("What do you think?");
+    await press("ArrowDown", "Enter", "Enter", ";");
+    await page.keyboard.type("create configmap before-reload\n");
+    await sees("configmap/before-reload created");
+
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    const devtools = await context.newCDPSession(page);
+    assert.deepEqual((await devtools.send("Page.getInstallabilityErrors")).installabilityErrors, []);
+    await devtools.send("Network.clearBrowserCache");
+    stopServer();
+    await page.reload();
+    await sees("Step 2/2");
+    await page.keyboard.type(";get configmaps -o jsonpath='found {.items[0].metadata.name}'\n");
+    await sees("found before-reload");
+    await picture("lesson");
+    await page.keyboard.type(`${SOLUTION}\n`);
+    await sees("Solved in");
+
+    await page.getByText("Menu").click();
+    const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Export progress").click()]);
+    assert.equal(JSON.parse(fs.readFileSync(await download.path())).scenarios["pending-cpu"].isSolved, true);
+
+    const tab = await context.newPage();
+    await page.close();
+    await tab.goto(url);
+    await sees("Solved in", tab);
+  }));
+
+test("on a phone a lesson is solved by taps, and a screen reader gets it as text", () =>
+  visit(PHONE, async ({ page, url, sees, picture }) => {
+    const tap = (name) => page.getByRole("button", { name }).last().tap();
+    await page.goto(url);
+    await sees("First steps");
+    await picture("phone-home");
+    await tap("Full but idle");
+    await sees("Step 1/2");
+    await picture("phone-story");
+    await tap("kubectl get pods -o wide");
+    await sees("NOMINATED NODE");
+    assert.match(await page.getByRole("log").ariaSnapshot(), /heading "Step 1\/2"[^]*paragraph: Welcome[^]*web-\S+ 0\/1 Pending/);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+    await page.locator("button[value='2']").tap();
+    await sees("Right:");
+    await picture("phone-output");
+    await tap("Go on");
+
+    await page.getByRole("textbox", { name: "Command" }).fill("edit deployment web");
+    await tap("Run");
+    const editor = page.getByRole("textbox", { name: "Text to edit" });
+    await editor.fill((await editor.inputValue()).replace("memory: 128Mi", "memory: 64Mi"));
+    await tap("Save");
+    await sees("deployment.apps/web edited");
+    for (const name of ["Hint", "Hint", "Hint", SOLUTION, "+30 s"]) await tap(name);
+    await sees("Solved in");
+  }));
+
+test("links, Chinese, paste, copy, mouse and the window's size", () =>
+  visit({ locale: "zh-TW", colorScheme: "light", permissions: ["clipboard-read", "clipboard-write"] }, async (visitor) => {
+    const { context, page, url, sees, press, picture } = visitor;
+    await page.goto(`${url}#pending-cpu@30s`);
+    await sees("滿了，卻閒著");
+    await sees("0:30");
+    await page.evaluate(() => navigator.clipboard.writeText("kubectl create configmap a -o yaml --from-literal=word="));
+    await press(";", "Control+v");
+    const devtools = await context.newCDPSession(page);
+    await devtools.send("Input.imeSetComposition", { text: "ㄘㄨㄥ", selectionStart: 3, selectionEnd: 3 });
+    await devtools.send("Input.insertText", { text: "叢集" });
+    await sees("word=叢集");
+    await page.keyboard.type(" mistake");
+    await press("Alt+Backspace", "Enter");
+    await sees("word: 叢集");
+
+    const clickAt = async (text, clickCount) => {
+      const box = await page.locator(".xterm-rows span", { hasText: text }).first().boundingBox();
+      await page.mouse.click(box.x + box.width - 14, box.y + 5, { clickCount });
+    };
+    await clickAt("kind: ConfigMap", 2);
+    await press("Control+c");
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "ConfigMap");
+    await picture("chinese-light");
+    await press("Escape");
+    await page.locator(".xterm-rows", { hasNotText: "kind: ConfigMap" }).waitFor();
+    await clickAt("事件", 1);
+    await sees("FailedScheduling");
+    await page.setViewportSize({ width: 760, height: 480 });
+    await page.locator(".xterm-rows > div").nth(30).waitFor({ state: "detached" });
+    await sees("0:30");
+    await picture("small");
+
+    await page.goto(`${url}#pending-cup`);
+    await sees("did you mean pending-cpu?");
+    await page.goto(`${url}#quota@999h`);
+    await sees("1h at most");
+  }));
+
+test("dropped files: progress is merged, a scenario's words stay text, a damaged or endless one gets a message", () =>
+  visit({}, async ({ page, url, sees, drop, picture }) => {
+    await page.goto(url);
+    await sees("Scenarios");
+    await drop("progress.json", '\ufeff{"scenarios": {"hello-pod": {"stepsDone": 3, "isSolved": true, "bestSeconds": 60}}}');
+    await sees("✔ Hello, Pod");
+    await drop("mine.yaml", scenario("stepz: []"));
+    await sees(/mine.yaml:7:3: unknown field `stepz`\s+did you mean `steps`/);
+    await picture("damaged");
+    await drop("huge.yaml", "#".repeat(1_000_001));
+    await sees("larger than 1 MB");
+
+    await drop("mine.yaml", scenario('steps: [{say: "Hello <img src=x onerror=alert(1)> \\e[2J there"}]').replaceAll("\n", "\r\n"));
+    await sees(/Hello.*there/);
+    await page.getByText("Text view").click();
+    await sees("Hello <img src=x onerror=alert(1)>");
+    assert.equal(await page.locator("img").count(), 0);
+
+    await drop("endless.yaml", scenario("settle: 100000h\n  steps: [{say: Never}]"));
+    await sees(/did not answer for 20 seconds|ran out of memory/);
+    await page.locator("#loading").waitFor({ state: "hidden" });
+    await sees("Hello <img");
+  }));
+
+test("after a panic or a lack of memory the page says so and goes on from the inputs", () =>
+  visit({}, async ({ page, url, sees, drop, picture }) => {
+    await page.goto(`${url}#sandbox@1s`);
+    await sees("0:01");
+    await page.keyboard.type(";create namespace survivor\n");
+    await page.keyboard.press("Escape");
+    await page.keyboard.type(">".repeat(69));
+    await sees("1:10");
+    // The module asserts that it knows every request.
+    await page.evaluate(() => {
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function () {
+        Worker.prototype.postMessage = post;
+        this.postMessage({ type: "unknown" });
+      };
+    });
+    await page.keyboard.press("2");
+    await sees(/an error in podlab[^]*Your lesson is back[^]*panicked at/);
+    await sees("1:09");
+    await picture("panic");
+
+    await drop("greedy.yaml", scenario("cluster: {nodes: [{name: node, count: 5000}]}\n  settle: 1h\n  steps: [{say: Never}]"));
+    await sees(/ran out of memory|did not answer for 20 seconds/);
+    await sees("0:09");
+    await picture("memory");
+    await page.keyboard.type(";get namespace survivor\n");
+    await sees(/survivor\s+Active/);
+  }));
