@@ -76,14 +76,14 @@ spec:
     - {en: "Type: `kubectl scale deployment shop --replicas=5`", zh-Hant: "輸入：`kubectl scale deployment shop --replicas=5`"}
   - say:
       en: |
-        Now the one who counts stays at home. Press `x` and choose **stop component**, *kube-controller-manager*. Then be the
+        Now the controller manager goes down. Press `x` and choose **stop component**, *kube-controller-manager*. Then be the
         clumsy colleague: delete one Pod of the shop (tab shows the names; type a few letters more, and tab completes):
 
             kubectl delete pod shop-…
 
         Wait a quarter of a minute and count again.
       zh-Hant: |
-        現在讓負責數數的那位請假。按 `x`，選**停止元件** *kube-controller-manager*。然後當一次粗心的同事，刪掉 shop 的一個 Pod（按 tab 會列出名字，多打幾個字母再按 tab 就補完）：
+        現在讓 controller manager 停擺。按 `x`，選**停止元件** *kube-controller-manager*。然後當一次粗心的同事，刪掉 shop 的一個 Pod（按 tab 會列出名字，多打幾個字母再按 tab 就補完）：
 
             kubectl delete pod shop-…
 

@@ -285,7 +285,7 @@ pub struct Serve {
     /// A file that lists the nodes: `nodes: [{name: node, count: 3, cpu: "4", memory: 8Gi}]`.
     #[arg(long, value_name = "FILE", conflicts_with = "scenario")]
     pub cluster: Option<PathBuf>,
-    /// How many masters: 1, 3 or 5.
+    /// How many control-plane nodes: 1, 3 or 5.
     #[arg(long, default_value_t = 1, conflicts_with = "scenario")]
     pub control_planes: u32,
     /// What to install beside Kubernetes: `metrics-server`, `prometheus`, `metallb`, `ingress-nginx`. Can be given more than once.
@@ -314,7 +314,7 @@ pub struct Bench {
     /// How many Pods (100m, 500Mi each), by Deployments of up to 1,000.
     #[arg(long, default_value_t = 3_000)]
     pub pods: u32,
-    /// How many masters.
+    /// How many control-plane nodes.
     #[arg(long, default_value_t = 1)]
     pub control_planes: u32,
     /// How to print.

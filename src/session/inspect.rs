@@ -54,12 +54,12 @@ pub struct ContainerInspection {
 pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> {
     let object = cluster.object(pod);
     let node = object.as_ref().and_then(Pod::of).map(|pod| pod.node_name().to_owned());
-    let worker = match node {
+    let node = match node {
         Some(node) => cluster.node(&node)?,
         // A Pod whose object is gone may still run on a node.
-        None => cluster.nodes().iter().find(|worker| sandboxes_of(&worker.machine, pod).next().is_some())?,
+        None => cluster.nodes().iter().find(|node| sandboxes_of(&node.machine, pod).next().is_some())?,
     };
-    let sandboxes: Vec<&Sandbox> = sandboxes_of(&worker.machine, pod).collect();
+    let sandboxes: Vec<&Sandbox> = sandboxes_of(&node.machine, pod).collect();
     let ip = sandboxes.last()?.config.ip.map(|ip| ip.to_string()).unwrap_or_default();
     let mut containers: Vec<&Container> = sandboxes.iter().flat_map(|sandbox| sandbox.containers.values()).collect();
     containers.sort_by_key(|container| container.id);
@@ -68,8 +68,8 @@ pub fn inspect_pod(cluster: &Cluster, pod: &ObjectKey) -> Option<PodInspection> 
         !containers.iter().any(|other| other.config.name == container.config.name && other.id > container.id)
     };
     let shown = containers.iter().copied().filter(newest);
-    let containers = shown.map(|container| inspect_container(&worker.machine, container)).collect();
-    Some(PodInspection { node: Arc::clone(&worker.name), ip, containers })
+    let containers = shown.map(|container| inspect_container(&node.machine, container)).collect();
+    Some(PodInspection { node: Arc::clone(&node.name), ip, containers })
 }
 
 fn sandboxes_of<'m>(machine: &'m Machine, pod: &'m ObjectKey) -> impl Iterator<Item = &'m Sandbox> {

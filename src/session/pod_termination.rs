@@ -138,21 +138,21 @@ impl TimedEvent<TerminationEvent> {
     /// Whether this is the `SIGKILL` of the kubelet.
     #[must_use]
     pub fn is_kill(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, fate) if fate.signal == Signal::Kill && fate.sender == SignalSender::Runtime)
+        matches!(&self.what, TerminationEvent::Signalled(_, record) if record.signal == Signal::Kill && record.sender == SignalSender::Runtime)
     }
 
     /// Whether this is the stop signal of the kubelet.
     #[must_use]
     pub fn is_stop(&self) -> bool {
-        matches!(&self.what, TerminationEvent::Signalled(_, fate) if fate.signal != Signal::Kill && fate.sender == SignalSender::Runtime)
+        matches!(&self.what, TerminationEvent::Signalled(_, record) if record.signal != Signal::Kill && record.sender == SignalSender::Runtime)
     }
 
     /// Whether a signal was ignored, or waits for a command of the shell to end.
     #[must_use]
     pub fn is_unhandled_signal(&self) -> bool {
-        let TerminationEvent::Signalled(_, fate) = &self.what else { return false };
+        let TerminationEvent::Signalled(_, record) = &self.what else { return false };
         matches!(
-            fate.outcome,
+            record.outcome,
             SignalOutcome::IgnoredByPidOne | SignalOutcome::Ignored | SignalOutcome::WaitsForCommand { .. }
         )
     }
@@ -253,17 +253,20 @@ fn parse_exit(cause: &Cause) -> Option<TerminationEvent> {
 fn add_container_events(cluster: &Cluster, termination: &mut PodTermination) {
     let until = termination.ended_at.unwrap_or(SimTime::MAX);
     let within = |at: SimTime| at >= termination.started_at && at <= until;
-    let Some(worker) = cluster.node(&termination.node) else { return };
+    let Some(node) = cluster.node(&termination.node) else { return };
     let mut moments = Vec::new();
-    for known in worker.machine.termination_records(&termination.pod.namespace, &termination.pod.name) {
+    for known in node.machine.termination_records(&termination.pod.namespace, &termination.pod.name) {
         let name = &known.container;
         let exit = known.exit.as_ref().filter(|exit| within(exit.at));
-        let touched = known.signal_records.iter().any(|fate| within(fate.at)) || exit.is_some();
+        let touched = known.signal_records.iter().any(|record| within(record.at)) || exit.is_some();
         if !touched {
             continue;
         }
-        for fate in known.signal_records.iter().filter(|fate| within(fate.at)) {
-            moments.push(TimedEvent { at: fate.at, what: TerminationEvent::Signalled(Arc::clone(name), fate.clone()) });
+        for record in known.signal_records.iter().filter(|record| within(record.at)) {
+            moments.push(TimedEvent {
+                at: record.at,
+                what: TerminationEvent::Signalled(Arc::clone(name), record.clone()),
+            });
         }
         for line in known.lines.iter().filter(|line| within(line.at)) {
             moments.push(TimedEvent { at: line.at, what: log_line(name, line) });
@@ -314,10 +317,9 @@ fn add_network_events(cluster: &Cluster, termination: &mut PodTermination) {
         let endpoint_removed =
             |at, by| TimedEvent { at, what: TerminationEvent::EndpointRemoved { service: Arc::clone(service), by } };
         termination.moments.push(endpoint_removed(removed.at, Arc::default()));
-        let workers = cluster.nodes().iter().filter(|worker| worker.is_on);
-        let mut learnt: Vec<_> = workers
-            .filter_map(|worker| Some((network.removal_programmed_at(&worker.name, removed)?, &worker.name)))
-            .collect();
+        let nodes = cluster.nodes().iter().filter(|node| node.is_on);
+        let mut learnt: Vec<_> =
+            nodes.filter_map(|node| Some((network.removal_programmed_at(&node.name, removed)?, &node.name))).collect();
         learnt.sort();
         let count = learnt.len();
         let shown = learnt.into_iter().enumerate().filter(|(index, (_, name))| {

@@ -142,8 +142,8 @@ fn container_events(machine: &Machine, id: ContainerId) -> Vec<TimedScriptEvent>
         let what = if line.stream == LogStream::Stderr { ScriptEvent::Error(text) } else { ScriptEvent::Output(text) };
         TimedEvent { at: line.at, what }
     };
-    let fates = machine.signal_records(id).iter();
-    let signals = fates.map(|fate| TimedEvent { at: fate.at, what: ScriptEvent::Signal(fate.describe()) });
+    let records = machine.signal_records(id).iter();
+    let signals = records.map(|record| TimedEvent { at: record.at, what: ScriptEvent::Signal(record.describe()) });
     let exit = machine.container_status(id).and_then(|status| status.exit);
     let exit = exit.map(|exit| TimedEvent { at: exit.at, what: ScriptEvent::Exit(exit.code, exit.reason.as_str()) });
     // At the same instant the signal comes before the output of its trap.

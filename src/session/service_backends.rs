@@ -109,7 +109,7 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
     let is_own = |one: &&Sandbox| {
         one.is_ready && *one.config.namespace == *pod.metadata.namespace() && *one.config.name == *pod.metadata.name()
     };
-    let sandbox = cluster.node(pod.node_name()).and_then(|worker| worker.machine.sandboxes().find(is_own));
+    let sandbox = cluster.node(pod.node_name()).and_then(|node| node.machine.sandboxes().find(is_own));
     Backend {
         pod: key_of(pod),
         node: pod.node_name().to_owned(),

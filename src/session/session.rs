@@ -232,7 +232,7 @@ impl Session {
         }
     }
 
-    /// Submits an HTTP request from outside the simulation; returns its number. The answer comes out of [`Session::take_told`].
+    /// Submits an HTTP request from outside the simulation; returns its number. The answer comes out of [`Session::take_external_messages`].
     pub fn send_request(&mut self, request: Request) -> u64 {
         self.next_call += 1;
         self.submit(Input::Api { call: self.next_call, request: Box::new(request) });
@@ -245,7 +245,7 @@ impl Session {
     }
 
     /// The answers to requests from outside since the last call.
-    pub fn take_told(&mut self) -> Vec<ExternalMessage> {
+    pub fn take_external_messages(&mut self) -> Vec<ExternalMessage> {
         self.cluster.take_external_messages()
     }
 

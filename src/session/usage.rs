@@ -34,11 +34,11 @@ impl Default for UsageHistory {
 
 fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
     let (at, mut samples) = (cluster.now(), Vec::new());
-    let count: usize = cluster.nodes().iter().map(|worker| worker.machine.containers().count()).sum();
-    for worker in cluster.nodes().iter().filter(|worker| worker.is_on) {
-        let machine = &worker.machine;
+    let count: usize = cluster.nodes().iter().map(|node| node.machine.containers().count()).sum();
+    for node in cluster.nodes().iter().filter(|node| node.is_on) {
+        let machine = &node.machine;
         let sample = Sample { at, cpu: machine.usage().cpu_milli, memory: machine.memory_used() };
-        samples.push(((Arc::default(), Arc::default(), Arc::clone(&worker.name)), sample));
+        samples.push(((Arc::default(), Arc::default(), Arc::clone(&node.name)), sample));
         for sandbox in machine.sandboxes().filter(|_| count <= CONTAINERS_MAX) {
             for container in sandbox.containers.values().filter(|one| one.init.is_some()) {
                 let usage = machine.container_usage(container.id);

@@ -96,17 +96,17 @@ pub fn why(cluster: &Cluster, key: &ObjectKey) -> Why {
 /// The signals to the containers of a Pod, as far as its node still has them.
 fn signals(cluster: &Cluster, key: &ObjectKey) -> Vec<SignalRecord> {
     let mut signals = Vec::new();
-    for machine in cluster.nodes().iter().map(|worker| &worker.machine) {
+    for machine in cluster.nodes().iter().map(|node| &node.machine) {
         let own = machine
             .sandboxes()
             .filter(|sandbox| *sandbox.config.namespace == *key.namespace && *sandbox.config.name == *key.name);
         for sandbox in own.map(|sandbox| sandbox.id) {
             let containers = machine.containers().filter(|container| container.sandbox == sandbox);
-            let fates = containers.flat_map(|container| machine.signal_records(container.id));
-            signals.extend(fates.cloned());
+            let records = containers.flat_map(|container| machine.signal_records(container.id));
+            signals.extend(records.cloned());
         }
     }
-    signals.sort_by_key(|fate| fate.at);
+    signals.sort_by_key(|record| record.at);
     signals
 }
 

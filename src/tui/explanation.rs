@@ -42,10 +42,10 @@ pub fn absent_component(locale: &Locale, absent: &AbsentComponent) -> String {
 
 /// What a workload waits for: a sentence, and the Pods concerned.
 #[must_use]
-pub fn rollout_status(context: &ScreenContext<'_>, standing: &RolloutStatus) -> Vec<String> {
+pub fn rollout_status(context: &ScreenContext<'_>, rollout: &RolloutStatus) -> Vec<String> {
     let locale = context.locale;
     let one = |id: &str, values: &[(&'static str, FluentValue<'_>)]| vec![locale.with(id, values)];
-    match standing {
+    match rollout {
         RolloutStatus::NotObserved => one("standing-not-observed", &[]),
         RolloutStatus::Complete => one("standing-complete", &[]),
         RolloutStatus::Paused => one("standing-paused", &[]),
@@ -59,8 +59,8 @@ pub fn rollout_status(context: &ScreenContext<'_>, standing: &RolloutStatus) -> 
         RolloutStatus::BacksOff(failures, at) => {
             one("standing-back-off", &[("failures", (*failures).into()), ("at", context.clock(*at).into())])
         }
-        RolloutStatus::WaitsForPod(trouble) => {
-            let values = [("pod", trouble.pod.as_str().into()), ("reason", trouble.reason.as_str().into())];
+        RolloutStatus::WaitsForPod(blocking) => {
+            let values = [("pod", blocking.pod.as_str().into()), ("reason", blocking.reason.as_str().into())];
             one("standing-pod", &values)
         }
         RolloutStatus::WaitsForNewPods(waiting) => new_pods(locale, waiting),
@@ -77,7 +77,8 @@ fn new_pods(locale: &Locale, waiting: &RollingUpdateStatus) -> Vec<String> {
         ("least", waiting.available.1.into()),
     ];
     let mut sentences = vec![locale.with("standing-new-pods", &values)];
-    sentences.extend(waiting.pods.iter().take(NAMED_MAX).map(|trouble| format!("{}: {}", trouble.pod, trouble.reason)));
+    sentences
+        .extend(waiting.pods.iter().take(NAMED_MAX).map(|blocking| format!("{}: {}", blocking.pod, blocking.reason)));
     if waiting.timed_out {
         sentences.push(locale.text("standing-timed-out"));
     }
@@ -102,19 +103,19 @@ pub fn deletion_order_reason(locale: &Locale, ground: DeletionCriterion) -> Stri
 
 /// Which Pods were preempted, and why other nodes were not chosen.
 #[must_use]
-pub fn preemption(locale: &Locale, preemptor: &str, room: &PreemptionInfo) -> Vec<String> {
+pub fn preemption(locale: &Locale, preemptor: &str, info: &PreemptionInfo) -> Vec<String> {
     let victims = |victims: &[(String, i32)]| {
         let sentences: Vec<String> = victims.iter().map(|(pod, priority)| format!("{pod} ({priority})")).collect();
         join_names(locale, &sentences)
     };
     let values = [
         ("preemptor", preemptor.into()),
-        ("priority", room.priority.into()),
-        ("node", (*room.node).into()),
-        ("victims", victims(&room.victims).into()),
+        ("priority", info.priority.into()),
+        ("node", (*info.node).into()),
+        ("victims", victims(&info.victims).into()),
     ];
     let mut sentences = vec![locale.with("room-made", &values)];
-    sentences.extend(room.rivals.iter().take(NAMED_MAX).map(|rival| {
+    sentences.extend(info.rivals.iter().take(NAMED_MAX).map(|rival| {
         let measure = locale.text(match rival.measure {
             PreemptionCriterion::Budgets => "measure-budgets",
             PreemptionCriterion::HighestPriority => "measure-highest-priority",
@@ -206,13 +207,13 @@ mod tests {
             victims: victim("shop/web", 100),
             measure: PreemptionCriterion::HighestPriority,
         };
-        let room = PreemptionInfo {
+        let info = PreemptionInfo {
             node: "node-2".into(),
             priority: 1000,
             victims: victim("shop/batch", 0),
             rivals: vec![rival],
         };
-        insta::assert_snapshot!(in_every_language(|locale| super::preemption(locale, "shop/pay", &room).join("\n")), @r"
+        insta::assert_snapshot!(in_every_language(|locale| super::preemption(locale, "shop/pay", &info).join("\n")), @r"
         shop/batch (0) has to leave node-2 for shop/pay (1000)
         node-1 would have cost shop/web (100): its most important victim has a higher priority
         shop/batch (0) 必須離開 node-2，讓位給 shop/pay (1000)

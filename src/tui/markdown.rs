@@ -206,8 +206,8 @@ impl Writer {
             self.bullet.take().unwrap_or_else(|| if self.lists.is_empty() { String::new() } else { "  ".into() });
         let first = format!("{}{quote}{bullet}", " ".repeat(self.indent()));
         let rest = format!("{}{quote}{}", " ".repeat(self.indent()), " ".repeat(bullet.width()));
-        let room = self.columns.saturating_sub(first.width()).max(4);
-        for (number, line) in wrap(&pieces, room).into_iter().enumerate() {
+        let available = self.columns.saturating_sub(first.width()).max(4);
+        for (number, line) in wrap(&pieces, available).into_iter().enumerate() {
             let head = if number == 0 { first.clone() } else { rest.clone() };
             let mut spans = vec![Span::styled(head, self.theme.style(Meaning::Muted))];
             spans.extend(line.into_iter().map(|(text, style)| Span::styled(text, style)));
@@ -223,11 +223,11 @@ impl Writer {
             "yaml" | "yml" => paint_yaml(&code, self.theme),
             _ => code.lines().map(|line| vec![(line.to_owned(), self.theme.style(Meaning::Input))]).collect(),
         };
-        let room = self.columns.saturating_sub(indent.width() + 2).max(4);
+        let available = self.columns.saturating_sub(indent.width() + 2).max(4);
         for line in painted {
-            let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > room;
-            let room = if is_long { room.saturating_sub(CODE_HANG.len()).max(4) } else { room };
-            for (number, row) in wrap(&line, room).into_iter().enumerate() {
+            let is_long = line.iter().map(|(text, _)| text.width()).sum::<usize>() > available;
+            let available = if is_long { available.saturating_sub(CODE_HANG.len()).max(4) } else { available };
+            for (number, row) in wrap(&line, available).into_iter().enumerate() {
                 let mut spans = vec![Span::styled(format!("{indent}{bar}"), self.theme.style(Meaning::Frame))];
                 // The indentation shows that the line continues the one above.
                 spans.extend((number > 0).then_some(Span::raw(CODE_HANG)));

@@ -47,8 +47,8 @@ impl MarkdownTable {
         let cell = |row: &Vec<Vec<Piece>>, column: usize| row.get(column).map_or(0, |cell| width(cell));
         let natural = |column| self.rows.iter().map(|row| cell(row, column)).max().unwrap_or(0);
         let mut widths: Vec<usize> = (0..count).map(natural).collect();
-        let room = columns.saturating_sub(count.saturating_sub(1) * GAP);
-        while widths.iter().sum::<usize>() > room {
+        let available = columns.saturating_sub(count.saturating_sub(1) * GAP);
+        while widths.iter().sum::<usize>() > available {
             let Some(widest) = widths.iter_mut().max().filter(|widest| **widest > WIDTH_MIN) else { break };
             *widest -= 1;
         }
@@ -63,10 +63,10 @@ fn width(pieces: &[Piece]) -> usize {
 /// One line of a row, with the same line of each cell.
 fn joined(cells: &[Vec<Vec<Piece>>], widths: &[usize], number: usize) -> Line<'static> {
     let mut spans: Vec<Span<'static>> = Vec::new();
-    for (column, (cell, room)) in cells.iter().zip(widths).enumerate() {
+    for (column, (cell, available)) in cells.iter().zip(widths).enumerate() {
         let pieces = cell.get(number).cloned().unwrap_or_default();
         let is_last = column + 1 == cells.len();
-        let blank = if is_last { 0 } else { room + GAP - width(&pieces).min(*room) };
+        let blank = if is_last { 0 } else { available + GAP - width(&pieces).min(*available) };
         spans.extend(pieces.into_iter().map(|(text, style)| Span::styled(text, style)));
         spans.push(Span::raw(" ".repeat(blank)));
     }

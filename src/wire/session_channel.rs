@@ -168,7 +168,7 @@ impl SessionReceiver {
     }
 
     fn deliver_replies(&mut self, session: &mut Session) {
-        for reply in session.take_told() {
+        for reply in session.take_external_messages() {
             let call = reply.call;
             let Some(caller) = self.callers.get(&call) else { continue };
             let is_final = is_last(&reply);

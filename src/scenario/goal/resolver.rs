@@ -115,43 +115,43 @@ impl Resolver<'_> {
     }
 
     fn etcd(&self) -> Any {
-        let masters = self.cluster.control_plane_nodes();
-        let member = |master: &podlab_cluster::ControlPlaneNode| -> Any {
-            let raft = master.etcd.status().raft;
+        let control_planes = self.cluster.control_plane_nodes();
+        let member = |control_plane: &podlab_cluster::ControlPlaneNode| -> Any {
+            let raft = control_plane.etcd.status().raft;
             map([
-                ("name", text(&*master.name)),
-                ("up", flag(master.is_etcd_running())),
+                ("name", text(&*control_plane.name)),
+                ("up", flag(control_plane.is_etcd_running())),
                 ("role", text(format!("{:?}", raft.role).to_lowercase())),
                 ("term", count(raft.term.0)),
             ])
         };
         map([
-            ("members", Box::new(List::new(masters.iter().map(member))) as Any),
+            ("members", Box::new(List::new(control_planes.iter().map(member))) as Any),
             ("up", count(self.running_members() as u64)),
-            ("size", count(masters.len() as u64)),
+            ("size", count(control_planes.len() as u64)),
             ("leader", text(self.leader(ComponentName::Etcd.as_str()))),
             ("quorum", flag(self.has_quorum())),
         ])
     }
 
     fn running_members(&self) -> usize {
-        self.cluster.control_plane_nodes().iter().filter(|master| master.is_etcd_running()).count()
+        self.cluster.control_plane_nodes().iter().filter(|control_plane| control_plane.is_etcd_running()).count()
     }
 
     /// Whether a majority of the members runs on one side of the network.
     fn has_quorum(&self) -> bool {
-        let masters = self.cluster.control_plane_nodes();
-        let running = masters.iter().filter(|master| master.is_etcd_running());
-        let (cut_off, whole): (Vec<_>, Vec<_>) = running.partition(|master| self.cluster.is_partitioned(&master.name));
-        cut_off.len().max(whole.len()) > masters.len() / 2
+        let control_planes = self.cluster.control_plane_nodes();
+        let running = control_planes.iter().filter(|control_plane| control_plane.is_etcd_running());
+        let (cut_off, whole): (Vec<_>, Vec<_>) =
+            running.partition(|control_plane| self.cluster.is_partitioned(&control_plane.name));
+        cut_off.len().max(whole.len()) > control_planes.len() / 2
     }
 
     fn logs(&self, namespace: &str, pod: &str, container: Option<&str>) -> Option<String> {
-        let worker =
-            self.cluster.nodes().iter().find(|worker| sandbox_of(&worker.machine, namespace, pod).is_some())?;
-        let sandbox = sandbox_of(&worker.machine, namespace, pod)?;
+        let node = self.cluster.nodes().iter().find(|node| sandbox_of(&node.machine, namespace, pod).is_some())?;
+        let sandbox = sandbox_of(&node.machine, namespace, pod)?;
         let is_meant = |name: &str| container.is_none_or(|container| container == name);
-        let containers = worker.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
+        let containers = node.machine.containers().filter(|c| c.sandbox == sandbox && is_meant(&c.config.name));
         let mut written = String::new();
         for line in containers.flat_map(|container| container.log.lines()) {
             written.push_str(&line.text);
@@ -173,13 +173,12 @@ impl Resolver<'_> {
     }
 
     fn running(&self, namespace: &str, pod: &str, container: &str) -> Option<(&Machine, ContainerId)> {
-        let worker =
-            self.cluster.nodes().iter().find(|worker| sandbox_of(&worker.machine, namespace, pod).is_some())?;
-        let sandbox = sandbox_of(&worker.machine, namespace, pod)?;
+        let node = self.cluster.nodes().iter().find(|node| sandbox_of(&node.machine, namespace, pod).is_some())?;
+        let sandbox = sandbox_of(&node.machine, namespace, pod)?;
         let is_meant = |c: &&podlab_machine::kernel::Container| {
             c.sandbox == sandbox && *c.config.name == *container && c.state == ContainerState::Running
         };
-        Some((&worker.machine, worker.machine.containers().find(is_meant)?.id))
+        Some((&node.machine, node.machine.containers().find(is_meant)?.id))
     }
 }
 

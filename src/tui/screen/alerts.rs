@@ -34,8 +34,8 @@ fn rules(context: &ScreenContext<'_>, monitor: &Monitor, width: usize) -> Vec<Li
         };
         let head = format!("  {} {}", context.theme.symbol(meaning), text::fit(&context.text(id), STATE, ""));
         let asked = rule.text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let room = width.saturating_sub(text::width(&head) + NAME + 1);
-        for (row, part) in text::wrap(&asked, room).into_iter().enumerate() {
+        let available = width.saturating_sub(text::width(&head) + NAME + 1);
+        for (row, part) in text::wrap(&asked, available).into_iter().enumerate() {
             let (head, name) =
                 if row == 0 { (head.clone(), &*rule.name) } else { (" ".repeat(text::width(&head)), "") };
             lines.push(text::spans(vec![
@@ -54,11 +54,14 @@ fn call(context: &ScreenContext<'_>, alert: &AlertInstance, width: usize) -> Lin
     let lasted = alert.ended_at.unwrap_or_else(|| context.now()).since(fired).as_secs();
     let meaning = if alert.is_firing() { Meaning::Bad } else { Meaning::Gone };
     let head = format!("  {} {:>9} {:>5}s  ", context.theme.symbol(meaning), context.clock(fired), lasted);
-    let room = width.saturating_sub(text::width(&head) + NAME + 1);
+    let available = width.saturating_sub(text::width(&head) + NAME + 1);
     text::spans(vec![
         (head, context.style(meaning)),
         (text::fit(&alert.name, NAME, "~"), context.style(Meaning::Text)),
-        (format!(" {}", text::cut(&alert.summary, room, context.theme.pick("…", "~"))), context.style(Meaning::Muted)),
+        (
+            format!(" {}", text::cut(&alert.summary, available, context.theme.pick("…", "~"))),
+            context.style(Meaning::Muted),
+        ),
     ])
 }
 

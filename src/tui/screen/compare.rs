@@ -108,11 +108,11 @@ fn column(
         // The name gets at least half of the line.
         let state = text::cut(&state, usize::from(inside.width / 2).max(10), ellipsis);
         let state_width = text::width(&state) + 2;
-        let room = usize::from(inside.width).saturating_sub(state_width + 4);
+        let available = usize::from(inside.width).saturating_sub(state_width + 4);
         let name_meaning = if *differs { Meaning::Text } else { Meaning::Muted };
         let line: Line<'_> = text::spans(vec![
             (format!("{symbol} "), context.style(Meaning::Warning)),
-            (text::fit(&text::squeeze(name, room, ellipsis), room, ""), context.style(name_meaning)),
+            (text::fit(&text::squeeze(name, available, ellipsis), available, ""), context.style(name_meaning)),
             (
                 format!(" {} {state}", if meaning == Meaning::Text { " " } else { context.theme.symbol(meaning) }),
                 context.style(meaning),

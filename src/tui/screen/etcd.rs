@@ -27,15 +27,20 @@ pub struct EtcdScreen {
 }
 
 fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-    let masters = cluster.control_plane_nodes();
-    let quorum = masters.len() / 2 + 1;
-    let reachable =
-        masters.iter().filter(|master| master.is_etcd_running() && !cluster.is_partitioned(&master.name)).count();
-    let apart =
-        masters.iter().filter(|master| master.is_etcd_running() && cluster.is_partitioned(&master.name)).count();
+    let control_planes = cluster.control_plane_nodes();
+    let quorum = control_planes.len() / 2 + 1;
+    let reachable = control_planes
+        .iter()
+        .filter(|control_plane| control_plane.is_etcd_running() && !cluster.is_partitioned(&control_plane.name))
+        .count();
+    let apart = control_planes
+        .iter()
+        .filter(|control_plane| control_plane.is_etcd_running() && cluster.is_partitioned(&control_plane.name))
+        .count();
     let has = reachable.max(apart);
     let (meaning, id) = if has >= quorum { (Meaning::Good, "etcd-quorum") } else { (Meaning::Bad, "etcd-no-quorum") };
-    let text = context.locale.with(id, &[("up", has.into()), ("all", masters.len().into()), ("quorum", quorum.into())]);
+    let text =
+        context.locale.with(id, &[("up", has.into()), ("all", control_planes.len().into()), ("quorum", quorum.into())]);
     let mut lines = vec![text::line(format!("{} {text}", context.theme.symbol(meaning)), context.style(meaning))];
     let captions = [
         "etcd-member",
@@ -53,28 +58,28 @@ fn members(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
         head.push_span(Span::styled(text::fit(&context.text(id), width, ""), context.style(Meaning::Muted)));
     }
     lines.push(head);
-    lines.extend(masters.iter().map(|master| member(context, cluster, master, &widths)));
+    lines.extend(control_planes.iter().map(|control_plane| member(context, cluster, control_plane, &widths)));
     lines
 }
 
 fn member(
     context: &ScreenContext<'_>,
     cluster: &Cluster,
-    master: &ControlPlaneNode,
+    control_plane: &ControlPlaneNode,
     widths: &[usize],
 ) -> Line<'static> {
-    let status = master.etcd.status();
+    let status = control_plane.etcd.status();
     let raft = &status.raft;
-    let (symbol, meaning, role) = if !master.is_etcd_running() {
+    let (symbol, meaning, role) = if !control_plane.is_etcd_running() {
         (context.theme.symbol(Meaning::Bad), Meaning::Bad, context.text("etcd-down"))
-    } else if master.etcd.is_leader() {
+    } else if control_plane.etcd.is_leader() {
         (context.theme.pick("★", "L"), Meaning::Good, format!("{:?}", raft.role))
     } else {
         (context.theme.symbol(Meaning::Good), Meaning::Text, format!("{:?}", raft.role))
     };
-    let cut = if cluster.is_partitioned(&master.name) { context.theme.pick(" ≠", " /") } else { "" };
+    let cut = if cluster.is_partitioned(&control_plane.name) { context.theme.pick(" ≠", " /") } else { "" };
     let cells = [
-        format!("{symbol} {}{cut}", master.name),
+        format!("{symbol} {}{cut}", control_plane.name),
         role,
         raft.term.to_string(),
         raft.last_index.to_string(),
@@ -90,16 +95,16 @@ fn member(
 
 fn servers(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let mut lines = vec![text::line(context.text("etcd-servers"), context.style(Meaning::Accent))];
-    for (index, master) in cluster.control_plane_nodes().iter().enumerate() {
+    for (index, control_plane) in cluster.control_plane_nodes().iter().enumerate() {
         let (meaning, state) =
-            if master.is_server_running() { (Meaning::Good, "etcd-up") } else { (Meaning::Bad, "etcd-down") };
+            if control_plane.is_server_running() { (Meaning::Good, "etcd-up") } else { (Meaning::Bad, "etcd-down") };
         let balanced = if cluster.is_in_rotation(index) {
             (context.theme.pick("⇄", "<>"), "etcd-balanced", Meaning::Good)
         } else {
             (context.theme.symbol(Meaning::Gone), "etcd-not-balanced", Meaning::Warning)
         };
         lines.push(text::spans(vec![
-            (format!("{} {:<14}", context.theme.symbol(meaning), master.name), context.style(meaning)),
+            (format!("{} {:<14}", context.theme.symbol(meaning), control_plane.name), context.style(meaning)),
             (text::fit(&context.text(state), 10, ""), context.style(meaning)),
             (format!("{} {}", balanced.0, context.text(balanced.1)), context.style(balanced.2)),
         ]));
@@ -135,15 +140,19 @@ fn leases(context: &ScreenContext<'_>) -> Vec<Line<'static>> {
 
 impl EtcdScreen {
     fn log_caption(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> String {
-        let masters = cluster.control_plane_nodes();
-        let name = masters.get(self.member % masters.len().max(1)).map_or("", |master| &*master.name);
+        let control_planes = cluster.control_plane_nodes();
+        let name = control_planes
+            .get(self.member % control_planes.len().max(1))
+            .map_or("", |control_plane| &*control_plane.name);
         format!("{} {name}", context.text("etcd-tail"))
     }
 
     fn log(&self, context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
-        let masters = cluster.control_plane_nodes();
-        let Some(master) = masters.get(self.member % masters.len().max(1)) else { return Vec::new() };
-        let raft = master.etcd.raft();
+        let control_planes = cluster.control_plane_nodes();
+        let Some(control_plane) = control_planes.get(self.member % control_planes.len().max(1)) else {
+            return Vec::new();
+        };
+        let raft = control_plane.etcd.raft();
         let mut lines = Vec::new();
         for entry in raft.tail(TAIL).iter().rev() {
             let is_committed = entry.index <= raft.commit();

@@ -150,10 +150,12 @@ fn network_faults(node: &str) -> [Fault; 5] {
 }
 
 fn machines(context: &ScreenContext<'_>, cluster: &Cluster, options: &mut Vec<FaultOption>) {
-    let masters = cluster.control_plane_nodes().iter().map(|master| Arc::clone(&master.name));
-    let workers = cluster.nodes().iter().map(|worker| Arc::clone(&worker.name));
-    let mut names: Vec<Arc<str>> = masters.collect();
-    names.extend(workers.filter(|name| !cluster.control_plane_nodes().iter().any(|master| master.name == *name)));
+    let control_planes = cluster.control_plane_nodes().iter().map(|control_plane| Arc::clone(&control_plane.name));
+    let nodes = cluster.nodes().iter().map(|node| Arc::clone(&node.name));
+    let mut names: Vec<Arc<str>> = control_planes.collect();
+    names.extend(
+        nodes.filter(|name| !cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name)),
+    );
     let cut_off: Vec<String> =
         names.iter().filter(|name| cluster.is_partitioned(name)).map(ToString::to_string).collect();
     let disturbed = cluster.degraded_links();
@@ -191,7 +193,7 @@ fn machines(context: &ScreenContext<'_>, cluster: &Cluster, options: &mut Vec<Fa
             }
             push(Fault::MendNetworkPlugin { node: node.clone() }, true);
         }
-        if cluster.control_plane_nodes().iter().any(|master| master.name == *name) {
+        if cluster.control_plane_nodes().iter().any(|control_plane| control_plane.name == *name) {
             push(Fault::SlowDisk { node: node.clone(), millis: SLOW_DISK_MILLIS }, false);
             push(Fault::SlowDisk { node, millis: DISK_MILLIS }, true);
         }

@@ -125,8 +125,8 @@ impl Screen for Help {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
         let lines = self.lines(context, usize::from(inside.width).saturating_sub(2));
         let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        let room = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
-        text::put_lines(buffer, room, &lines[top..]);
+        let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
+        text::put_lines(buffer, available, &lines[top..]);
         scroll::bar(buffer, inside, context.theme, top, lines.len());
     }
 }

@@ -185,8 +185,8 @@ fn draw_scenario(
     );
     let minutes = format!("{:>3} min", scenario.spec().minutes);
     let tail = format!("{stars} {minutes} ");
-    let room = usize::from(area.width).saturating_sub(text::width(&tail) + 7);
-    let title = text::fit(scenario.spec().title.get(context.language()), room, context.theme.pick("…", "~"));
+    let available = usize::from(area.width).saturating_sub(text::width(&tail) + 7);
+    let title = text::fit(scenario.spec().title.get(context.language()), available, context.theme.pick("…", "~"));
     let is_begun =
         context.lesson_list.progress.scenarios.get(scenario.name()).is_some_and(|record| record.steps_done > 0);
     let (symbol, meaning) = match (is_solved, is_begun) {

@@ -53,7 +53,7 @@ impl InspectScreen {
         }
     }
 
-    fn room(area: Rect) -> Rect {
+    fn available(area: Rect) -> Rect {
         let inside = pane::inside(area);
         Rect { y: inside.y + 1, height: inside.height.saturating_sub(1), ..inside }
     }
@@ -105,9 +105,9 @@ fn gauge_line(
 ) -> Line<'static> {
     let meaning = limit.map_or(Meaning::Text, |limit| gauge::meaning(used, limit));
     let bar = limit.map_or_else(|| " ".repeat(10), |limit| gauge::bar(context.theme, used, limit, 10));
-    let room = width.saturating_sub(LABEL + 10 + 20 + 3);
+    let available = width.saturating_sub(LABEL + 10 + 20 + 3);
     let most = limit.unwrap_or(0).max(values.iter().copied().max().unwrap_or(0));
-    let line = sparkline::bars(context.theme, &values[values.len().saturating_sub(room)..], most).concat();
+    let line = sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most).concat();
     text::spans(vec![
         (format!("  {}", text::fit(&context.text(id), LABEL, "")), context.style(Meaning::Muted)),
         (bar, context.style(meaning)),
@@ -155,11 +155,11 @@ fn processes(context: &ScreenContext<'_>, container: &ContainerInspection, width
         let command =
             if process.is_zombie { format!("[{}] <defunct>", process.command) } else { process.command.to_string() };
         let meaning = if process.is_zombie { Meaning::Gone } else { Meaning::Text };
-        let room = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
+        let available = width.saturating_sub(8 + text::width(&branch) + text::width(&traps));
         text::spans(vec![
             (format!("  {:>4} ", process.pid), context.style(Meaning::Key)),
             (branch, context.style(Meaning::Muted)),
-            (text::cut(&command, room.max(12), context.theme.pick("…", "~")), context.style(meaning)),
+            (text::cut(&command, available.max(12), context.theme.pick("…", "~")), context.style(meaning)),
             (traps, context.style(Meaning::Muted)),
         ])
     };
@@ -168,16 +168,16 @@ fn processes(context: &ScreenContext<'_>, container: &ContainerInspection, width
 
 fn signals(context: &ScreenContext<'_>, container: &ContainerInspection, width: usize) -> Vec<Line<'static>> {
     let mut lines = Vec::new();
-    for fate in &container.signals {
-        let meaning = match fate.outcome {
+    for record in &container.signals {
+        let meaning = match record.outcome {
             SignalOutcome::Handled | SignalOutcome::NoEffect => Meaning::Text,
             SignalOutcome::Terminated => Meaning::Gone,
             SignalOutcome::WaitsForCommand { .. } | SignalOutcome::Ignored | SignalOutcome::IgnoredByPidOne => {
                 Meaning::Warning
             }
         };
-        let when = format!("  {:>9} ", context.clock(fate.at));
-        let description = crate::signal_outcome::describe(context.locale, fate);
+        let when = format!("  {:>9} ", context.clock(record.at));
+        let description = crate::signal_outcome::describe(context.locale, record);
         for (row, part) in text::wrap(&description, width.saturating_sub(13)).into_iter().enumerate() {
             let head = if row == 0 { when.clone() } else { " ".repeat(text::width(&when)) };
             lines.push(text::spans(vec![(head, context.style(Meaning::Muted)), (part, context.style(meaning))]));
@@ -193,13 +193,13 @@ fn ports_and_files(context: &ScreenContext<'_>, container: &ContainerInspection,
         text::line(format!("  {text}"), context.style(Meaning::Text))
     });
     let mut lines = section(context, "inside-ports", ports.collect());
-    let room = width.saturating_sub(14);
+    let available = width.saturating_sub(14);
     let ellipsis = context.theme.pick("…", "~");
     let mut ports_and_files: Vec<Line<'static>> = Vec::new();
     for (path, is_read_only) in &container.mounts {
         let text = format!(
             "  {} {}",
-            text::fit(&text::squeeze(path, room, ellipsis), room, ""),
+            text::fit(&text::squeeze(path, available, ellipsis), available, ""),
             if *is_read_only { "ro" } else { "rw" }
         );
         ports_and_files.push(text::spans(vec![
@@ -208,7 +208,7 @@ fn ports_and_files(context: &ScreenContext<'_>, container: &ContainerInspection,
         ]));
     }
     for (path, size) in &container.files {
-        let text = format!("  {} {size:>9}", text::fit(&text::squeeze(path, room, ellipsis), room, ""));
+        let text = format!("  {} {size:>9}", text::fit(&text::squeeze(path, available, ellipsis), available, ""));
         ports_and_files.push(text::line(text, context.style(Meaning::Text)));
     }
     lines.extend(section(context, "inside-files", ports_and_files));
@@ -238,10 +238,10 @@ impl Screen for InspectScreen {
 
     fn update(&mut self, action: &Action, context: &ScreenContext<'_>) -> Vec<UiCommand> {
         let inside = context.cluster().and_then(|cluster| inspect_pod(cluster, &self.key));
-        let room = Self::room(context.body);
-        let columns = inside.as_ref().map_or_else(Vec::new, |inside| self.columns(context, inside, room));
+        let available = Self::available(context.body);
+        let columns = inside.as_ref().map_or_else(Vec::new, |inside| self.columns(context, inside, available));
         let count = columns.iter().map(Vec::len).max().unwrap_or(0);
-        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(room.height)) {
+        if let Some(top) = scroll::scrolled(self.top, action, count, usize::from(available.height)) {
             self.top = top;
             return vec![UiCommand::Handled];
         }
@@ -274,15 +274,16 @@ impl Screen for InspectScreen {
             text::put_at(buffer, frame, (column, 0), &name, context.style(meaning));
             column += text::width(&name) as u16 + 1;
         }
-        let room = Self::room(area);
-        let columns = self.columns(context, &known, room);
+        let available = Self::available(area);
+        let columns = self.columns(context, &known, available);
         let count = columns.iter().map(Vec::len).max().unwrap_or(0);
-        let top = self.top.min(count.saturating_sub(usize::from(room.height)));
-        let width = room.width / columns.len().max(1) as u16;
+        let top = self.top.min(count.saturating_sub(usize::from(available.height)));
+        let width = available.width / columns.len().max(1) as u16;
         for (number, lines) in (0..).zip(&columns) {
-            let part = Rect { x: room.x + number * width + number, width: width.saturating_sub(number), ..room };
+            let part =
+                Rect { x: available.x + number * width + number, width: width.saturating_sub(number), ..available };
             text::put_lines(buffer, part, lines.get(top..).unwrap_or_default());
         }
-        scroll::bar(buffer, room, context.theme, top, count);
+        scroll::bar(buffer, available, context.theme, top, count);
     }
 }

@@ -55,9 +55,9 @@ impl LessonScreen {
 
     fn story_action(&mut self, action: &Action, context: &ScreenContext<'_>, area: Rect) -> Vec<UiCommand> {
         let Some(lesson) = context.session().map(podlab_session::Session::lesson) else { return Vec::new() };
-        let room = story_room(area);
-        let rendered = self.story(context, usize::from(room.width));
-        let (count, height) = (rendered.lines.len(), usize::from(room.height));
+        let available = story_area(area);
+        let rendered = self.story(context, usize::from(available.width));
+        let (count, height) = (rendered.lines.len(), usize::from(available.height));
         let top = self.saved_top(count).unwrap_or(rendered.start).min(count.saturating_sub(height));
         if let Some(question) = lesson.question() {
             // The question has to be visible before it can be answered.
@@ -101,7 +101,7 @@ impl LessonScreen {
 }
 
 /// The area of the text: the last row is for the instruction.
-fn story_room(area: Rect) -> Rect {
+fn story_area(area: Rect) -> Rect {
     let inside = pane::inside(area);
     Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), height: inside.height.saturating_sub(1), ..inside }
 }
@@ -174,9 +174,9 @@ impl Screen for LessonScreen {
         let focus = |half: Half| if self.half == half { pane::Focus::Here } else { pane::Focus::Elsewhere };
         if let Some(area) = story {
             let Some(lesson) = context.session().map(podlab_session::Session::lesson) else { return };
-            let room = story_room(area);
-            let rendered = self.story(context, usize::from(room.width));
-            let (lines, height) = (&rendered.lines, usize::from(room.height));
+            let available = story_area(area);
+            let rendered = self.story(context, usize::from(available.width));
+            let (lines, height) = (&rendered.lines, usize::from(available.height));
             let last = lines.len().saturating_sub(height);
             // The scroll position is valid only for its step.
             let read = self.saved_top(lines.len()).filter(|_| self.step == lesson.current()).unwrap_or(rendered.start);
@@ -185,13 +185,13 @@ impl Screen for LessonScreen {
             let mut caption = format!("{} {}", context.text("lesson-story"), story::symbols(context, lesson));
             // The list of goals is at the top of the story; when it is scrolled away, the caption shows the present goal.
             if let Some(goal) = story::goal(context, lesson).filter(|_| top > 0) {
-                let room = usize::from(area.width).saturating_sub(text::width(&caption) + 6);
-                caption = format!("{caption}  {}", text::cut(goal, room, context.theme.pick("…", "~")));
+                let available = usize::from(area.width).saturating_sub(text::width(&caption) + 6);
+                caption = format!("{caption}  {}", text::cut(goal, available, context.theme.pick("…", "~")));
             }
             let inside = pane::frame(buffer, area, context.theme, &caption, focus(Half::Story));
-            text::put_lines(buffer, room, &lines[top..]);
+            text::put_lines(buffer, available, &lines[top..]);
             scroll::bar(buffer, inside, context.theme, top, lines.len());
-            let now = Rect { y: inside.bottom().saturating_sub(1), height: 1, ..room };
+            let now = Rect { y: inside.bottom().saturating_sub(1), height: 1, ..available };
             let has_focus = self.half == Half::Story;
             let below = match rendered.scroll_to_question(top, height) {
                 Some(_) if has_focus => HiddenBelow::Question,

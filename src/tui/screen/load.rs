@@ -56,18 +56,22 @@ fn draw_client(context: &ScreenContext<'_>, load: &Load, area: Rect, focus: pane
     }
     let most = u64::from(spec.rate.max(1));
     // Answered requests get twice as many rows as lost ones.
-    let room = inside.height.saturating_sub(WORDS).max(2);
-    let below = (room / 3).max(1);
-    let curves = [(good, room - below, Meaning::Good), (lost, below, Meaning::Bad)];
+    let available = inside.height.saturating_sub(WORDS).max(2);
+    let below = (available / 3).max(1);
+    let curves = [(good, available - below, Meaning::Good), (lost, below, Meaning::Bad)];
     let drawn = curves.into_iter().flat_map(|(values, rows, meaning)| {
         sparkline::bar_rows(context.theme, &values, most, rows.into()).into_iter().map(move |row| (row, meaning))
     });
     for (row, (symbols, meaning)) in (0..).zip(drawn) {
         text::put_at(buffer, inside, (1, row), &symbols, context.style(meaning));
     }
-    draw_action_marks(context, Rect { x: inside.x + 1, y: inside.y + room, width: columns as u16, height: 1 }, buffer);
+    draw_action_marks(
+        context,
+        Rect { x: inside.x + 1, y: inside.y + available, width: columns as u16, height: 1 },
+        buffer,
+    );
     let arrived = context.session().map(podlab_session::Session::arrived_at).unwrap_or_default();
-    let top = room + 1;
+    let top = available + 1;
     let rows = Rect {
         x: inside.x + 1,
         y: inside.y + top,

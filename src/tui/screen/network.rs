@@ -69,7 +69,7 @@ fn row(context: &ScreenContext<'_>, cluster: &Cluster, node: &Node) -> Vec<Cell>
 /// Network policies, DNS, and how requests from outside get in.
 fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>> {
     let policies = context.objects(Kind::NetworkPolicy).len();
-    let enforced = cluster.nodes().iter().any(|worker| cluster.network_of(&worker.name).enforces_policies);
+    let enforced = cluster.nodes().iter().any(|node| cluster.network_of(&node.name).enforces_policies);
     let (policy, meaning) = match (policies, enforced) {
         (0, true) => (context.text("network-no-policies"), Meaning::Muted),
         (0, false) => (context.text("network-cannot-hold"), Meaning::Muted),
@@ -88,7 +88,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     };
     let open: Vec<String> = services.filter(is_open).map(|service| service.metadata.name().to_owned()).collect();
     let ingresses = context.objects(Kind::Ingress).len();
-    let doors = match (open.is_empty(), ingresses) {
+    let entry_points = match (open.is_empty(), ingresses) {
         (true, 0) => context.text("network-no-doors"),
         (_, 0) => open.join(", "),
         (_, count) => format!("{} + {count} Ingress", open.join(", ")),
@@ -112,7 +112,7 @@ fn summary(context: &ScreenContext<'_>, cluster: &Cluster) -> Vec<Line<'static>>
     vec![
         line("network-names", names, names_meaning),
         line("network-policies", policy, meaning),
-        line("network-doors", doors, Meaning::Text),
+        line("network-doors", entry_points, Meaning::Text),
     ]
 }
 
@@ -147,11 +147,11 @@ impl Screen for NetworkScreen {
         let skip = text.len() as u16 + 1;
         let list = Rect { y: inside.y + skip, height: inside.height.saturating_sub(skip), ..inside };
         let nodes: Vec<_> = context.objects(Kind::Node).iter().filter_map(Node::of).collect();
-        let room = usize::from(list.height).saturating_sub(1);
+        let available = usize::from(list.height).saturating_sub(1);
         let cursor = self.cursor.min(nodes.len().saturating_sub(1));
-        let first = scroll::first(cursor, nodes.len(), room);
+        let first = scroll::first(cursor, nodes.len(), available);
         let rows: Vec<Vec<Cell>> =
-            nodes.iter().skip(first).take(room).map(|node| row(context, cluster, node)).collect();
+            nodes.iter().skip(first).take(available).map(|node| row(context, cluster, node)).collect();
         let captions = ["NODE", "ADDRESS", "PODS", "PLUGIN", "MTU", "WIRE"].map(str::to_owned);
         let selected = Some(cursor - first);
         Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(context.theme, list, buffer);

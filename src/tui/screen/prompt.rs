@@ -153,8 +153,8 @@ fn console_lines(context: &ScreenContext<'_>, columns: usize) -> Vec<Line<'stati
         let text = &entry.line;
         let head = if is_local { "" } else { PROMPT };
         let head = format!("$ {head}");
-        let room = columns.saturating_sub(text::width(&head));
-        for (row, part) in text.lines().flat_map(|line| wrapped(line, room)).enumerate() {
+        let available = columns.saturating_sub(text::width(&head));
+        for (row, part) in text.lines().flat_map(|line| wrapped(line, available)).enumerate() {
             let before = if row == 0 { head.clone() } else { " ".repeat(text::width(&head)) };
             lines.push(text::spans(vec![
                 (before, context.style(Meaning::Muted)),
@@ -297,21 +297,22 @@ impl Screen for Prompt {
         let inside = pane::popup(buffer, area, context.theme, &caption);
         // A shell in a container has its own prompt, so the input line is hidden.
         let is_at_terminal = context.active.is_some_and(|active| active.console.at_terminal(&active.session).is_some());
-        let room = Rect { height: inside.height.saturating_sub(u16::from(!is_at_terminal)), ..inside };
-        let mut lines = console_lines(context, usize::from(room.width).saturating_sub(1));
+        let available = Rect { height: inside.height.saturating_sub(u16::from(!is_at_terminal)), ..inside };
+        let mut lines = console_lines(context, usize::from(available.width).saturating_sub(1));
         if lines.is_empty() {
-            let hint = text::wrap(&context.text("prompt-empty"), usize::from(room.width).saturating_sub(2));
+            let hint = text::wrap(&context.text("prompt-empty"), usize::from(available.width).saturating_sub(2));
             lines.extend(hint.into_iter().map(|line| text::line(line, context.style(Meaning::Muted))));
         }
         if !self.completions.is_empty() {
-            let suggested_rest = text::wrap(&self.completions.join("  "), usize::from(room.width).saturating_sub(1));
+            let suggested_rest =
+                text::wrap(&self.completions.join("  "), usize::from(available.width).saturating_sub(1));
             lines.extend(suggested_rest.into_iter().map(|line| text::line(line, context.style(Meaning::Key))));
         }
-        let height = usize::from(room.height);
+        let height = usize::from(available.height);
         let last = lines.len().saturating_sub(height);
         let top = last.saturating_sub(self.scrolled_up.min(last));
-        text::put_lines(buffer, room, &lines[top..]);
-        scroll::bar(buffer, room, context.theme, top, lines.len());
+        text::put_lines(buffer, available, &lines[top..]);
+        scroll::bar(buffer, available, context.theme, top, lines.len());
         if is_at_terminal {
             return;
         }
@@ -327,8 +328,8 @@ impl Screen for Prompt {
         // The suggestion is followed by a hint, so that it differs from typed text even without colours.
         if let Some(suggested_rest) = self.suggested_rest(context) {
             let takes_it = format!("  {}", context.text("prompt-offered"));
-            let room = columns.saturating_sub(line.width() + text::width(&takes_it));
-            let suggested_rest = text::cut(&suggested_rest, room, context.theme.pick("…", "~"));
+            let available = columns.saturating_sub(line.width() + text::width(&takes_it));
+            let suggested_rest = text::cut(&suggested_rest, available, context.theme.pick("…", "~"));
             line.push_span(Span::styled(suggested_rest, context.style(Meaning::Gone)));
             line.push_span(Span::styled(takes_it, context.style(Meaning::Key)));
         }

@@ -61,8 +61,8 @@ fn lines(context: &ScreenContext<'_>, release: &Release, (columns, height): (usi
         lines.extend(text::wrap(sentence, columns).into_iter().map(|line| text::line(line, context.style(meaning))));
     };
     for key in &release.workloads {
-        let standing = context.cluster().and_then(|cluster| cluster.rollout_status(key));
-        for sentence in standing.iter().filter(|one| **one != RolloutStatus::Complete) {
+        let rollout = context.cluster().and_then(|cluster| cluster.rollout_status(key));
+        for sentence in rollout.iter().filter(|one| **one != RolloutStatus::Complete) {
             explanation::rollout_status(context, sentence).iter().for_each(|sentence| add(sentence, Meaning::Warning));
         }
     }
@@ -149,9 +149,9 @@ impl Screen for ReleasesScreen {
             let focus = if index == self.cursor { pane::Focus::Here } else { pane::Focus::Elsewhere };
             let caption = format!("service/{}", release.service.name);
             let inside = pane::frame(buffer, pane, context.theme, &caption, focus);
-            let room = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
-            let size = (usize::from(room.width), usize::from(room.height));
-            text::put_lines(buffer, room, &lines(context, release, size));
+            let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
+            let size = (usize::from(available.width), usize::from(available.height));
+            text::put_lines(buffer, available, &lines(context, release, size));
         }
     }
 }

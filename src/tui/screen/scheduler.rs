@@ -60,9 +60,9 @@ impl SchedulerScreen {
             return Vec::new();
         };
         let mut lines = outcome(context, attempt, columns);
-        if let AttemptOutcome::Preempting { room, .. } = &attempt.outcome {
+        if let AttemptOutcome::Preempting { room: info, .. } = &attempt.outcome {
             let name = format!("{}/{}", pod.metadata.namespace(), pod.metadata.name());
-            let description = explanation::preemption(context.locale, &name, room);
+            let description = explanation::preemption(context.locale, &name, info);
             let wrapped = description.iter().flat_map(|sentence| text::wrap(sentence, columns));
             lines.extend(wrapped.map(|line| text::line(line, context.style(Meaning::Busy))));
         }
@@ -173,11 +173,11 @@ fn reasons(answer: &FilterRejection) -> String {
 }
 
 /// The plugins with a column, in order: all that rejected a node, and as many others as there is space for.
-fn shown(attempt: &Attempt, nodes: usize, room: usize) -> Vec<&'static str> {
+fn shown(attempt: &Attempt, nodes: usize, available: usize) -> Vec<&'static str> {
     let turned_down =
         |plugin: &str| (0..nodes).any(|node| matches!(attempt.verdict(plugin, node), Verdict::Rejected(_)));
     let speaks: Vec<bool> = attempt.plugins.iter().map(|plugin| turned_down(plugin)).collect();
-    let mut spare = room.max(1).saturating_sub(speaks.iter().filter(|speaks| **speaks).count());
+    let mut spare = available.max(1).saturating_sub(speaks.iter().filter(|speaks| **speaks).count());
     let mut shown = Vec::new();
     for (plugin, speaks) in attempt.plugins.iter().zip(speaks) {
         if speaks || spare > 0 {
@@ -185,7 +185,7 @@ fn shown(attempt: &Attempt, nodes: usize, room: usize) -> Vec<&'static str> {
             spare = if speaks { spare } else { spare - 1 };
         }
     }
-    shown.truncate(room.max(1));
+    shown.truncate(available.max(1));
     shown
 }
 

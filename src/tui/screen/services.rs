@@ -173,10 +173,10 @@ impl Screen for ServicesScreen {
             &context.text("view-services"),
             pane::Focus::Here,
         );
-        let room = usize::from(inside.height).saturating_sub(1);
-        let first = scroll::first(cursor, services.len(), room);
+        let available = usize::from(inside.height).saturating_sub(1);
+        let first = scroll::first(cursor, services.len(), available);
         let rows: Vec<Vec<Cell>> =
-            services.iter().skip(first).take(room).map(|service| row(context, service)).collect();
+            services.iter().skip(first).take(available).map(|service| row(context, service)).collect();
         let captions = ["NAME", "TYPE", "ADDRESS", "PODS", "PORTS"].map(str::to_owned);
         let selected = Some(cursor - first);
         Grid { captions: &captions, rows: &rows, selected, shift: 0, keep: 0 }.draw(context.theme, inside, buffer);

@@ -81,12 +81,12 @@ fn rows(context: &ScreenContext<'_>) -> Vec<Row> {
 fn line(context: &ScreenContext<'_>, row: &Row, is_selected: bool, width: usize) -> Line<'static> {
     let ellipsis = context.theme.pick("…", "~");
     let name = if row.key.kind == Kind::Node { format!("node/{}", row.key.name) } else { row.key.name.to_string() };
-    let room = (width.saturating_sub(3 + NAME + 2 * (NUMBER + 2)) / 2).max(4);
+    let available = (width.saturating_sub(3 + NAME + 2 * (NUMBER + 2)) / 2).max(4);
     let drawn = |value: fn(&Sample) -> u64, most: u64| {
         let values: Vec<u64> = row.samples.iter().map(value).collect();
         let most = most.max(values.iter().copied().max().unwrap_or(0));
-        let symbols = sparkline::bars(context.theme, &values[values.len().saturating_sub(room)..], most);
-        text::fit(&symbols.concat(), room, "")
+        let symbols = sparkline::bars(context.theme, &values[values.len().saturating_sub(available)..], most);
+        text::fit(&symbols.concat(), available, "")
     };
     let last = row.samples.last().copied().unwrap_or_default();
     let style = context.style(if is_selected { Meaning::Selected } else { Meaning::Text });

@@ -42,8 +42,8 @@ impl WhyScreen {
             Meaning::Good,
             sentences(&why.counterfactuals, |one| explanation::counterfactual(locale, one)),
         );
-        let room = why.room.iter().flat_map(|(preemptor, room)| explanation::preemption(locale, preemptor, room));
-        page.section("why-room", Meaning::Warning, room.collect());
+        let preemption = why.room.iter().flat_map(|(preemptor, info)| explanation::preemption(locale, preemptor, info));
+        page.section("why-room", Meaning::Warning, preemption.collect());
         page.section("why-refused", Meaning::Warning, sentences(&why.refusals, Refusal::sentence));
         page.section("why-order", Meaning::Text, self.order(&why, context));
         if !why.signals.is_empty() {
@@ -103,7 +103,7 @@ fn sentences<T>(all: &[T], sentence: impl Fn(&T) -> String) -> Vec<String> {
 fn waiting_reasons(why: &Why, context: &ScreenContext<'_>) -> Vec<String> {
     match (&why.absent, &why.standing) {
         (Some(absent), _) => vec![explanation::absent_component(context.locale, absent)],
-        (None, Some(standing)) => explanation::rollout_status(context, standing),
+        (None, Some(rollout)) => explanation::rollout_status(context, rollout),
         (None, None) => Vec::new(),
     }
 }
@@ -227,8 +227,8 @@ impl Screen for WhyScreen {
         let inside = pane::popup(buffer, area, context.theme, &self.title(context));
         let lines = self.lines(context, usize::from(inside.width).saturating_sub(2));
         let top = self.top.min(lines.len().saturating_sub(usize::from(inside.height)));
-        let room = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
-        text::put_lines(buffer, room, &lines[top..]);
+        let available = Rect { x: inside.x + 1, width: inside.width.saturating_sub(2), ..inside };
+        text::put_lines(buffer, available, &lines[top..]);
         scroll::bar(buffer, inside, context.theme, top, lines.len());
     }
 }

@@ -20,7 +20,7 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     buffer.set_style(area, context.style(Meaning::Bar));
     let entries = keymap::on(screen);
     let mut line = Line::default();
-    let mut room = usize::from(area.width).saturating_sub(1);
+    let mut available = usize::from(area.width).saturating_sub(1);
     let help = entries.iter().find(|entry| entry.hint == "key-help");
     // While the past is viewed, the keys for time come first.
     let is_past = context.session().is_some_and(Session::is_in_the_past);
@@ -41,8 +41,8 @@ pub fn draw(context: &ScreenContext<'_>, screen: ScreenName, area: Rect, buffer:
     let rest = rest.filter(|entry| entry.rank < RANK_HELP_ONLY);
     let mut put = |key: &str, hint: &str, meaning: Meaning| {
         let size = text::width(key) + text::width(hint) + 3;
-        if size <= room {
-            room -= size;
+        if size <= available {
+            available -= size;
             line.push_span(Span::styled(format!(" {key}"), context.style(Meaning::Key)));
             line.push_span(Span::styled(format!(" {hint} "), context.style(meaning)));
         }

@@ -73,7 +73,7 @@ impl Grid<'_> {
     }
 
     /// The visible columns with their widths.
-    fn columns(&self, room: usize) -> Vec<(usize, usize)> {
+    fn columns(&self, available: usize) -> Vec<(usize, usize)> {
         let natural = |column: usize| {
             let cells = self.rows.iter().filter_map(|row| row.get(column)).map(|(content, _)| text::width(content));
             cells.max().unwrap_or(0).max(text::width(&self.captions[column]))
@@ -84,11 +84,11 @@ impl Grid<'_> {
             columns.iter().map(|(_, width)| width + GAP).sum::<usize>().saturating_sub(GAP)
         };
         // Shortens long columns first, then the main column, and then drops whole columns.
-        let over = total(&columns).saturating_sub(room);
+        let over = total(&columns).saturating_sub(available);
         shrink(&mut columns, over, WIDTH_MIN, |column| column != self.keep);
-        let over = total(&columns).saturating_sub(room);
+        let over = total(&columns).saturating_sub(available);
         shrink(&mut columns, over, KEEP_MIN, |column| column == self.keep);
-        while total(&columns) > room && columns.len() > 2 {
+        while total(&columns) > available && columns.len() > 2 {
             columns.pop();
         }
         columns

@@ -30,8 +30,8 @@ impl Plot<'_> {
         }
         text::put_at(buffer, area, (0, 0), &self.caption, context.style(Meaning::Muted));
         let rows = area.height - 1;
-        let room = usize::from(area.width - SIDE);
-        let values = &self.values[self.values.len().saturating_sub(room)..];
+        let available = usize::from(area.width - SIDE);
+        let values = &self.values[self.values.len().saturating_sub(available)..];
         let most = self.most.max(values.iter().copied().max().unwrap_or(0)).max(1);
         let height = u64::from(rows) * STEPS;
         for row in 0..rows {

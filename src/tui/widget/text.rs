@@ -18,11 +18,11 @@ pub fn cut(text: &str, columns: usize, ellipsis: &str) -> String {
     if text.width() <= columns {
         return text.to_owned();
     }
-    let room = columns.saturating_sub(ellipsis.width());
+    let available = columns.saturating_sub(ellipsis.width());
     let mut out = String::new();
     let mut used = 0;
     for grapheme in text.graphemes(true) {
-        if used + grapheme.width() > room {
+        if used + grapheme.width() > available {
             break;
         }
         used += grapheme.width();
@@ -65,8 +65,8 @@ pub fn squeeze(text: &str, columns: usize, ellipsis: &str) -> String {
     if text.width() <= columns || columns < 6 {
         return cut(text, columns, ellipsis);
     }
-    let room = columns - ellipsis.width();
-    let (head, tail) = (room - room / 2, room / 2);
+    let available = columns - ellipsis.width();
+    let (head, tail) = (available - available / 2, available / 2);
     let mut end: Vec<&str> = Vec::new();
     let mut used = 0;
     for grapheme in text.graphemes(true).rev() {

@@ -35,11 +35,11 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let used = line.width() as u16;
     let tail = format!(" {} ", context.clock(session.present()));
     let tail_width = text::width(&tail) as u16;
-    let room = area.width.saturating_sub(used + tail_width);
-    if room >= TRACK_MIN {
-        let track = Rect { x: area.x + used, width: room, ..area };
+    let available = area.width.saturating_sub(used + tail_width);
+    if available >= TRACK_MIN {
+        let track = Rect { x: area.x + used, width: available, ..area };
         draw_track(context, session, track, buffer);
-        text::put_at(buffer, area, (used + room, 0), &tail, context.style(Meaning::Muted));
+        text::put_at(buffer, area, (used + available, 0), &tail, context.style(Meaning::Muted));
     }
 }
 

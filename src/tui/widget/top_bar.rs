@@ -54,8 +54,10 @@ fn shortened(path: &[String], columns: usize, ellipsis: &str) -> Vec<String> {
 fn health(context: &ScreenContext<'_>) -> Option<(String, Meaning)> {
     let cluster = context.cluster()?;
     let down = cluster.components().iter().filter(|component| !component.is_up).count();
-    let has_leader =
-        cluster.control_plane_nodes().iter().any(|master| master.is_etcd_running() && master.etcd.is_leader());
+    let has_leader = cluster
+        .control_plane_nodes()
+        .iter()
+        .any(|control_plane| control_plane.is_etcd_running() && control_plane.etcd.is_leader());
     let (id, meaning) = match (has_leader, down) {
         (false, _) => ("health-no-quorum", Meaning::Bad),
         (true, 0) => return None,

@@ -77,8 +77,8 @@ fn draw_landmark(
         _ => (context.theme.symbol(Meaning::Bad), Meaning::Bad),
     };
     text::put_at(buffer, row, (0, 0), symbol, context.style(meaning));
-    let room = usize::from(row.width).saturating_sub(2);
-    let name = text::squeeze(landmark.name.trim_start_matches("pod/"), room, context.theme.pick("…", "~"));
+    let available = usize::from(row.width).saturating_sub(2);
+    let name = text::squeeze(landmark.name.trim_start_matches("pod/"), available, context.theme.pick("…", "~"));
     text::put_at(buffer, row, (2, 0), &name, context.style(Meaning::Text));
 }
 
@@ -137,8 +137,8 @@ fn draw_wire(
     put(to, top.saturating_sub(1), pick("▲", "^"), style);
     put(from, top.saturating_sub(1), pick("┬", "+"), style);
     let text = context.text(if wire.is_question { "route-question" } else { "route-request" });
-    let room = usize::from(right - left).saturating_sub(4);
-    if text::width(&text) <= room {
+    let available = usize::from(right - left).saturating_sub(4);
+    if text::width(&text) <= available {
         put(left + 2, row, &format!(" {text} "), style);
     }
 }

@@ -224,11 +224,12 @@ fn draw_pod(
     if pod_display == PodDisplay::Symbols {
         return;
     }
-    let room = usize::from(cell.width).saturating_sub(2);
+    let available = usize::from(cell.width).saturating_sub(2);
     let ellipsis = context.theme.pick("…", "~");
     // Healthy Pods are shown without their status, so that there is more space for the name.
     let word = if meaning == Meaning::Good { String::new() } else { status };
-    let name_room = if word.is_empty() { room } else { room.saturating_sub(text::width(&word) + 1).max(NAME_MIN) };
+    let name_room =
+        if word.is_empty() { available } else { available.saturating_sub(text::width(&word) + 1).max(NAME_MIN) };
     let name = text::squeeze(pod.metadata.name(), name_room, ellipsis);
     let name_style = if is_selected { context.style(Meaning::Selected) } else { context.style(Meaning::Text) };
     text::put_at(buffer, cell, (2, 0), &name, name_style);

@@ -120,7 +120,7 @@ impl<'a> Layout<'a> {
         let shown: Vec<&Arc<str>> = cluster
             .nodes()
             .iter()
-            .map(|worker| &worker.name)
+            .map(|node| &node.name)
             .filter(|name| !is_control_plane(name) || pods(name).iter().any(|pod| !status::is_static_pod(pod)))
             .collect();
         let columns = (width / BOX_WIDTH_MIN).clamp(1, (shown.len() as u16).clamp(1, 6));
@@ -128,8 +128,8 @@ impl<'a> Layout<'a> {
         let box_width = width / columns;
         let all_lines = shown.len() <= NODES_WITH_LINES_MAX;
         let rows = shown.len().div_ceil(usize::from(columns)).max(1);
-        let room = usize::from(area.height.saturating_sub(self.height)) / rows;
-        let lines_max = room.saturating_sub(3).max(LINES_MAX);
+        let available = usize::from(area.height.saturating_sub(self.height)) / rows;
+        let lines_max = available.saturating_sub(3).max(LINES_MAX);
         for row in shown.chunks(usize::from(columns)) {
             let has_lines = all_lines && row.iter().all(|name| pods(name).len() <= lines_max);
             let pod_display = if has_lines { PodDisplay::Lines } else { PodDisplay::Symbols };

@@ -41,12 +41,12 @@ pub fn draw(context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
     let pods = context.objects(Kind::Pod).iter().filter_map(|object| Pod::of(object).map(|pod| &**pod));
     let mut pods: Vec<&Pod> = pods.filter(is_own).collect();
     pods.sort_by_key(|pod| rank(pod, status::pod_status(pod).1));
-    let room = usize::from(area.width).saturating_sub(4 + REST);
+    let available = usize::from(area.width).saturating_sub(4 + REST);
     let (mut pieces, mut used, count) = (Vec::new(), 0, pods.len());
     for pod in pods {
         let (label, meaning) = pod_label(context, pod);
         let width = text::width(&label) + 2;
-        if used + width > room {
+        if used + width > available {
             break;
         }
         used += width;
