@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What `linux` and `macos-windows` share. Each package is made from the same two folders, laid out as below /usr/local:
-# `bin` holds the program, `share` its manual page, completions and licences.
+# `bin` holds the program, `share` its manual page, completions, licences and the browser version.
 
 fail() { echo "$(basename "$0"): $*" >&2; exit 1; }
 
@@ -16,6 +16,7 @@ python=$(command -v python3 || command -v python || true)
 need_common_tools() {
   need cargo "https://rustup.rs"
   need maturin "pip install maturin"
+  [ -n "${PODLAB_SITE:-}" ] || need node "https://nodejs.org, or set PODLAB_SITE to a site that web/build.mjs has made"
   need wheel "pip install wheel"
   [ -n "$python" ] || missing+=("python3: https://www.python.org/downloads")
 }
@@ -26,7 +27,7 @@ stop_if_tools_are_missing() {
   exit 1
 }
 
-# Compiles podlab once, into a wheel in $work, and unpacks it. Sets $version, $wheel (the unpacked folder) and $program.
+# Compiles podlab once, into a wheel in $work, and unpacks it. Sets $version, $wheel (the unpacked folder), $program and $site.
 build() { # TARGET PROFILE [ARGUMENT-OF-MATURIN...]
   local target=$1 profile=$2; shift 2
   # All packages carry the time of the commit, not that of the build.
@@ -34,6 +35,7 @@ build() { # TARGET PROFILE [ARGUMENT-OF-MATURIN...]
   export SOURCE_DATE_EPOCH
   # No panic message names the home folder of whoever built the package.
   export RUSTFLAGS="${RUSTFLAGS:-} --remap-path-prefix=$HOME=~"
+  site=${PODLAB_SITE:-$(node web/build.mjs "$work/site")}
   maturin build --profile "$profile" --target "$target" --out "$work/built" "$@"
   wheel unpack --dest "$work" "$work"/built/podlab-*.whl
   wheel=$(echo "$work"/podlab-*)
@@ -44,8 +46,9 @@ build() { # TARGET PROFILE [ARGUMENT-OF-MATURIN...]
 # Fills $work/tree with `bin` and `share`.
 fill_tree() { # TARGET
   local tree=$work/tree
-  mkdir -p "$tree"/bin "$tree"/share/{doc/podlab,man/man1,bash-completion/completions,zsh/site-functions,fish/vendor_completions.d,powershell}
+  mkdir -p "$tree"/bin "$tree"/share/{podlab,doc/podlab,man/man1,bash-completion/completions,zsh/site-functions,fish/vendor_completions.d,powershell}
   install -m 755 "$program" "$tree/bin"
+  cp -R "$site" "$tree/share/podlab/site"
   install -m 644 README.md LICENSE-MIT LICENSE-APACHE "$tree/share/doc/podlab"
   "$python" packaging/third-party-licenses "$1" >"$tree/share/doc/podlab/THIRD-PARTY-LICENSES"
   "$program" man >"$tree/share/man/man1/podlab.1"

@@ -35,7 +35,8 @@
 //! | [`cluster`] | the composition root: boots the parts, carries signals, breaks things on purpose |
 //! | [`scenario`] | lessons in YAML: load, lint, grade, test |
 //! | [`session`] | the façade: one learner, one cluster, one journal |
-//! | [`tui`] [`wire`] [`cli`] | faces: the terminal app, the Kubernetes API over HTTPS, the arguments |
+//! | [`tui`] [`wire`] [`cli`] | faces: the app, the Kubernetes API over HTTPS, the arguments and the real terminal |
+//! | `web/`, beside `src/` | the app as WebAssembly, and its page; uses neither `wire` nor `cli` |
 //!
 //! # Where to add what
 //! Each is one file among its like, and one line in the list that makes it known. A test tells of a line that was forgotten.

@@ -1,4 +1,5 @@
-# A tag such as v0.1.0 becomes a release on GitHub and on PyPI. Started by hand, the workflow only builds and tests the packages.
+# A tag such as v0.1.0 becomes a release on GitHub and on PyPI, and the browser version goes to GitHub Pages (whose source has
+# to be "GitHub Actions", with tags allowed to deploy). Started by hand, the workflow only builds and tests the packages.
 #
 # PyPI has to know this workflow as a trusted publisher (https://docs.pypi.org/trusted-publishers): workflow `release.yml`,
 # environment `pypi`. No token is stored.
@@ -20,7 +21,28 @@ defaults:
     shell: bash
 
 jobs:
+  site:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    env:
+      RUSTUP_TOOLCHAIN: "1.95.0"
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
+      - run: node web/build.mjs
+      - run: PODLAB_SITE=target/site node web/tests/page.test.mjs
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: site
+          path: target/site
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: target/site
+
   packages:
+    needs: site
     strategy:
       fail-fast: false
       matrix:
@@ -56,8 +78,12 @@ jobs:
           bin=$(dirname "$(ls "$RUNNER_TEMP"/tools/*/activate)")
           "$bin/python" -m pip install --quiet --requirement packaging/requirements.txt
           echo "$bin" >>"$GITHUB_PATH"
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: site
+          path: target/site
       - name: Make the packages
-        run: packaging/${{ matrix.script }}
+        run: PODLAB_SITE=target/site packaging/${{ matrix.script }}
       - name: Play a lesson with each
         run: python packaging/smoke-test target/packages/podlab*
       - name: Play a lesson with the .deb that apt installs
@@ -87,6 +113,17 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+
+  pages:
+    needs: github
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment: github-pages
+    permissions:
+      pages: write
+      id-token: write
+    steps:
+      - uses: actions/deploy-pages@v4
 
   pypi:
     needs: github
