@@ -3,6 +3,8 @@
 - name: mongo
   about: A document database on 27017.
   tags: ["4.2", "4.4", "5.0", "6.0", "7.0", "8.0", "6", "7", "8", latest]
+  versions: ["3-8.0-6.0-32"]
+  variants: [focal, jammy, noble]
   size: 262000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [mongod]
@@ -29,6 +31,8 @@
 - name: mariadb
   about: A database on 3306; it needs to be told a root password.
   tags: ["10.6", "10.11", "11.4", "11", "12", lts, latest]
+  versions: ["10.0-11.0-40", "11-12.0-8.0-15"]
+  variants: [focal, jammy, noble, ubi]
   size: 104000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [mariadbd]
@@ -66,6 +70,8 @@
 - name: memcached
   about: A cache on 11211.
   tags: ["1.6", "1.6-alpine", "1", alpine, latest]
+  versions: ["1.4-6.0-41"]
+  variants: [alpine, debian]
   size: 31000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [memcached]
@@ -85,6 +91,9 @@
 - name: rabbitmq
   about: A message broker on 5672, with a page on 15672 in the images of that name.
   tags: ["3.13", "3.13-management", "4", "4-management", "3-management", management, latest]
+  versions: ["3.6-13.0-35", "4.0-3.0-9"]
+  variants: [alpine, management]
+  bashOnAlpine: true
   size: 105000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [rabbitmq-server]
@@ -112,6 +121,7 @@
   about: A search engine on 9200. It wants two gigabytes and says so by being killed.
   tags: ["7.17.28", "8.17.0", "8.18.0", "9.0.0"]
   aliases: [docker.elastic.co/elasticsearch/elasticsearch]
+  versions: ["6-8.0-19.0-29", "9.0-4.0-9"]
   size: 640000000
   entrypoint: [/usr/local/bin/docker-entrypoint.sh]
   cmd: [eswrapper]
@@ -153,6 +163,8 @@
 - name: nats
   about: A message server on 4222.
   tags: ["2.10", "2.11", "2.10-alpine", alpine, latest]
+  versions: ["2.0-14.0-29"]
+  variants: [alpine, scratch]
   size: 7000000
   entrypoint: [/nats-server]
   expose: [4222, 8222, 6222]
@@ -167,6 +179,8 @@
 - name: zookeeper
   about: Keeps the settings of others, on 2181.
   tags: ["3.8", "3.9", latest]
+  versions: ["3.4-9.0-14"]
+  variants: [jre, temurin]
   size: 110000000
   entrypoint: [/docker-entrypoint.sh]
   cmd: [zkServer.sh, start-foreground]
@@ -186,6 +200,7 @@
 - name: apache/kafka
   about: A log of messages on 9092.
   tags: ["3.9.0", "4.0.0", latest]
+  versions: ["3.7-9.0-2", "4.0-2.0-2"]
   size: 180000000
   entrypoint: [/__cacert_entrypoint.sh]
   cmd: [/etc/kafka/docker/run]
@@ -206,6 +221,7 @@
 - name: registry
   about: Keeps images, on 5000; podlab's nodes pull from its catalogue only.
   tags: ["2", "2.8", "3", latest]
+  versions: ["2.0-8.0-3", "3.0-1.0-1"]
   size: 10000000
   entrypoint: [/entrypoint.sh]
   cmd: [/etc/docker/registry/config.yml]
@@ -222,6 +238,8 @@
 - name: grafana/grafana
   about: Draws what others have measured, on 3000; podlab's has no dashboards.
   tags: ["11.6.0", "12.0.0", "12.1.0", latest]
+  versions: ["6-13.0-7.0-22"]
+  variants: [ubuntu]
   size: 180000000
   entrypoint: [/run.sh]
   user: "472"

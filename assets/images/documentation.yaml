@@ -3,6 +3,7 @@
   about: The small nginx of the StatefulSet tutorial.
   tags: ["0.8", "0.21", "0.24", "0.26", "0.27"]
   aliases: [k8s.gcr.io/nginx-slim]
+  versions: ["0.1-27"]
   size: 42000000
   cmd: [nginx, -g, daemon off;]
   stopSignal: QUIT
@@ -188,6 +189,8 @@
 - name: perl
   about: Perl. podlab does not read Perl; it knows the sum of the page about Jobs, two thousand digits of pi.
   tags: ["5.34", "5.34.0", "5.40", "5", latest]
+  versions: ["5.8-42.0-9"]
+  variants: [slim, threaded, debian]
   size: 336000000
   cmd: [perl, -de0]
   shell: dash
@@ -282,6 +285,7 @@
 - name: quay.io/fluentd_elasticsearch/fluentd
   about: Collects logs, in the pages about DaemonSets; where it sends them is not looked at.
   tags: [v2.5.2, v4.7.3, v5.0.1]
+  versions: ["v2-5.0-9.0-5"]
   size: 112000000
   cmd: [/entrypoint.sh]
   shell: dash
@@ -323,6 +327,8 @@
 - name: wordpress
   about: WordPress with Apache. It waits for no database, and shows the page of a new installation.
   tags: ["4.8-apache", "6.2.1-apache", "6.8-apache", "6", latest]
+  versions: ["4-6.0-9.0-9"]
+  variants: [apache, php]
   size: 254000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [apache2-foreground]
@@ -390,6 +396,7 @@
   about: Says who it is and what it was asked.
   tags: [v1.10, v1.11, latest]
   aliases: [containous/whoami]
+  versions: ["v1.0-11.0-4"]
   size: 3000000
   entrypoint: [/whoami]
   expose: [80]
@@ -419,6 +426,8 @@
 - name: nginxinc/nginx-unprivileged
   about: An nginx for users without rights, on 8080.
   tags: ["1.27", "1.28", "1.29", stable, alpine, latest]
+  versions: ["1.14-30.0-15"]
+  variants: [alpine, debian, slim, perl]
   size: 72000000
   cmd: [nginx, -g, daemon off;]
   stopSignal: QUIT
@@ -440,6 +449,7 @@
   about: A small service with probes, as demonstrations of deliveries use it.
   tags: ["6.7.1", "6.8.0", "6.9.0", latest]
   aliases: [ghcr.io/stefanprodan/podinfo]
+  versions: ["3-6.0-11.0-6"]
   size: 31000000
   cmd: [./podinfo]
   workingDir: /home/app

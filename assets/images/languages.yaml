@@ -2,6 +2,7 @@
 - name: fedora
   about: Fedora with GNU tools; sh is bash.
   tags: ["41", "42", latest]
+  versions: ["20-44"]
   size: 60000000
   cmd: [/bin/bash]
   shell: bash
@@ -12,6 +13,8 @@
   about: Rocky Linux with GNU tools; sh is bash.
   tags: ["8", "9", 9-minimal]
   aliases: [almalinux, quay.io/centos/centos, centos]
+  versions: ["8-9.0-9"]
+  variants: [minimal]
   size: 64000000
   cmd: [/bin/bash]
   shell: bash
@@ -31,6 +34,8 @@
   about: The Go tools on Debian.
   tags: ["1.23", "1.24", "1.25", "1.25-alpine", "1", latest]
   env: {PATH: "/go/bin:/usr/local/go/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
+  versions: ["1.4-26.0-15"]
+  variants: [alpine, debian]
   size: 300000000
   cmd: [bash]
   shell: dash
@@ -44,6 +49,8 @@
 - name: ruby
   about: Ruby on Debian.
   tags: ["3.3", "3.4", "3.4-alpine", "3", latest]
+  versions: ["2.0-7.0-10", "3.0-4.0-10", "4.0.0-3"]
+  variants: [alpine, debian, slim]
   size: 360000000
   cmd: [irb]
   shell: dash
@@ -59,6 +66,8 @@
   tags: ["17", "21", "17-jre", "21-jre", latest]
   env: {JAVA_HOME: /opt/java/openjdk, PATH: "/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
   aliases: [openjdk]
+  versions: ["8-26"]
+  variants: [alpine, jre, jdk, jammy, noble]
   size: 230000000
   entrypoint: [/__cacert_entrypoint.sh]
   cmd: [jshell]
@@ -98,6 +107,8 @@
 - name: tomcat
   about: Serves Java applications on 8080; podlab's has none.
   tags: ["9", "10.1", "11.0", "10", "11", latest]
+  versions: ["7-11.0-5.0-120"]
+  variants: [jre, jdk, temurin]
   size: 210000000
   cmd: [catalina.sh, run]
   env: {PATH: "/usr/local/tomcat/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"}
@@ -118,6 +129,8 @@
 - name: jenkins/jenkins
   about: Builds what others wrote, on 8080, once it is up; podlab's has no jobs.
   tags: [lts, lts-jdk21, latest]
+  versions: ["2.60-560.1-4"]
+  variants: [lts, jdk, slim]
   size: 280000000
   entrypoint: [/usr/bin/tini, --, /usr/local/bin/jenkins.sh]
   user: "1000"
@@ -138,6 +151,8 @@
 - name: haproxy
   about: A balancer; it needs a configuration, and reads none in podlab.
   tags: ["2.8", "3.0", "3.2", lts, latest]
+  versions: ["1-2.0-9.0-33", "3.0-3.0-20"]
+  variants: [alpine, debian]
   size: 40000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [haproxy, -f, /usr/local/etc/haproxy/haproxy.cfg]
@@ -156,6 +171,8 @@
 - name: caddy
   about: A web server on 80.
   tags: ["2", "2.9", "2.10", alpine, latest]
+  versions: ["2.0-11.0-6"]
+  variants: [alpine]
   size: 20000000
   cmd: [caddy, run, --config, /etc/caddy/Caddyfile, --adapter, caddyfile]
   expose: [80, 443, 2019]

@@ -35,6 +35,8 @@
     Node.js. The process does nothing by itself with TERM, and as PID 1 the kernel spares it: it lives until KILL. Run it under an init
     or with a handler (podlab/node-graceful).
   tags: ["16", "18", "20", "22", "24", "18-alpine", "20-alpine", "22-alpine", "24-alpine", "20-slim", "22-slim", alpine, slim, lts, latest]
+  versions: ["4-26.0-25.0-12"]
+  variants: [alpine, debian, slim]
   size: 160000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [node]
@@ -71,6 +73,8 @@
 - name: python
   about: Python. As PID 1 without a handler it does not feel TERM; INT raises KeyboardInterrupt.
   tags: ["3.8", "3.9", "3.10", "3.11", "3.12", "3.13", "3.9-slim", "3.10-slim", "3.11-slim", "3.12-slim", "3.13-slim", "3.12-alpine", "3.13-alpine", slim, alpine, "3", latest]
+  versions: ["2.7.0-18", "3.3-14.0-25"]
+  variants: [alpine, debian, slim]
   size: 145000000
   cmd: [python3]
   shell: dash

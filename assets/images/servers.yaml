@@ -2,8 +2,10 @@
 - name: nginx
   about: A web server. TERM stops it fast, QUIT lets it finish its requests; the image asks for QUIT.
   tags: ["1", "1.7.9", "1.14", "1.14.0", "1.14.2", "1.15", "1.15.4", "1.16", "1.16.0", "1.16.1", "1.17", "1.18", "1.19", "1.20", "1.21", "1.22", "1.23", "1.24", "1.25", "1.26", "1.27", "1.28", "1.29", "1.30", "1.25.3", "1.26.2", "1.27.0", "1.27.4", "1.28.0", "1.21-alpine", "1.23-alpine", "1.25-alpine", "1.26-alpine", "1.27-alpine", "1.28-alpine", "1.29-alpine", alpine, stable, stable-alpine, mainline, latest]
+  versions: ["1.7-30.0-15"]
+  variants: [alpine, debian, slim, perl, otel]
   size: 72080558
-  env: {NGINX_VERSION: "1.27.5"}
+  env: {NGINX_VERSION: "${tag:-1.27.5}"}
   entrypoint: [/docker-entrypoint.sh]
   cmd: [nginx, -g, daemon off;]
   stopSignal: QUIT
@@ -69,6 +71,8 @@
 - name: httpd
   about: Apache's web server; the image asks for WINCH, its graceful stop.
   tags: ["2.4.52", "2.4.62", "2.4", "2.4-alpine", alpine, "2", latest]
+  versions: ["2.2.29-34", "2.4.10-67"]
+  variants: [alpine, debian]
   size: 59208571
   cmd: [httpd-foreground]
   stopSignal: WINCH
@@ -105,6 +109,9 @@
 - name: redis
   about: A key-value server on 6379. It keeps what it is told, and saves it to /data now and then and at its end.
   tags: ["5", "5.0", "5.0.4", "6", "6.0", "6.0.5", "6.2", "7", "7.0", "7.2", "7.4", "8", "8.0", "8.0.2", "6-alpine", "7-alpine", "7.2-alpine", "7.4-alpine", "8-alpine", alpine, latest]
+  versions: ["2.6-8.0-23", "3-6.0-2.0-21", "7.0-4.0-15", "8.0-8.0-9"]
+  variants: [alpine, debian]
+  aliases: [registry.k8s.io/redis]
   size: 45000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [redis-server]
@@ -125,12 +132,15 @@
 - name: postgres
   about: A database on 5432; the image asks for INT, its fast shutdown. The first start makes its folder and needs a password.
   tags: ["17", "16", "15", "14", "13", "12", "17-alpine", "16-alpine", "15-alpine", "14-alpine", "13-alpine"]
+  versions: ["9.0-6.0-25", "10-17.0-23"]
+  variants: [alpine, debian]
+  bashOnAlpine: true
   size: 152000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [postgres]
   stopSignal: INT
   expose: [5432]
-  env: {PG_MAJOR: "${tag}", PGDATA: /var/lib/postgresql/data}
+  env: {PG_MAJOR: "${major}", PGDATA: /var/lib/postgresql/data}
   shell: dash
   bash: true
   tools: gnu
@@ -150,12 +160,15 @@
 - name: postgres
   about: The same from version 18 on, which keeps its data in a folder named by the version.
   tags: ["18", "18-alpine", alpine, latest]
+  versions: ["18.0-4"]
+  variants: [alpine, debian]
+  bashOnAlpine: true
   size: 152000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [postgres]
   stopSignal: INT
   expose: [5432]
-  env: {PG_MAJOR: "${tag}", PGDATA: /var/lib/postgresql/18/docker}
+  env: {PG_MAJOR: "${major}", PGDATA: /var/lib/postgresql/18/docker}
   shell: dash
   bash: true
   tools: gnu
@@ -198,6 +211,8 @@
 - name: mysql
   about: A database on 3306; it needs to be told a root password, and takes its time at the first start.
   tags: ["5.6", "5.7", "8.0", "8.4", "9.4", "8", "9", latest]
+  versions: ["5.5-7.0-62", "8.0-4.0-46", "9.0-7.0-2"]
+  variants: [oracle, oraclelinux, debian]
   size: 248000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [mysqld]
@@ -245,6 +260,7 @@
 - name: envoyproxy/envoy
   about: A proxy beside an application. TERM stops it at once; /drain_listeners on the admin port 9901 first lets connections go.
   tags: ["v1.33-latest", "v1.34-latest", "v1.35-latest", distroless-v1.35-latest]
+  versions: ["v1.10-38.0-14"]
   size: 78000000
   entrypoint: [/docker-entrypoint.sh]
   cmd: [envoy, -c, /etc/envoy/envoy.yaml]

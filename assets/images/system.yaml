@@ -1,7 +1,9 @@
 # Images that every cluster needs, and small Unix systems.
 - name: registry.k8s.io/pause
   about: Holds the namespaces of a Pod and does nothing else.
-  tags: ["3.9", "3.10", "3.10.1"]
+  tags: ["3.9", "3.10", "3.10.1", latest]
+  aliases: [k8s.gcr.io/pause]
+  versions: ["1-2.0", "3.0-10.0-2"]
   size: 320368
   entrypoint: [/pause]
   user: "65535:65535"
@@ -16,6 +18,8 @@
 - name: busybox
   about: One binary with many names; its shell is ash.
   tags: ["1.28", "1.31", "1.34", "1.35", "1.36", "1.36.1", "1.37", "1", musl, glibc, uclibc, stable, latest]
+  versions: ["1.21-37.0-4"]
+  variants: [musl, glibc, uclibc]
   size: 2156519
   cmd: [sh]
   shell: ash
@@ -37,6 +41,7 @@
 - name: alpine
   about: A small Linux with busybox tools.
   tags: ["3.14", "3.15", "3.16", "3.17", "3.18", "3.19", "3.20", "3.21", "3.22", "3", latest]
+  versions: ["3.1-23.0-12"]
   size: 3642247
   cmd: [/bin/sh]
   shell: ash
@@ -46,6 +51,8 @@
 - name: debian
   about: Debian with GNU tools; sh is dash, bash is there.
   tags: ["11", "12", "13", bullseye, bullseye-slim, bookworm, bookworm-slim, trixie, trixie-slim, stable, stable-slim, "12-slim", latest]
+  versions: ["7-13.0-13"]
+  variants: [slim, debian]
   size: 48494478
   cmd: [bash]
   shell: dash
@@ -55,6 +62,8 @@
 - name: ubuntu
   about: Ubuntu with GNU tools; sh is dash, bash is there.
   tags: ["18.04", "20.04", "22.04", "24.04", focal, jammy, noble, latest]
+  versions: ["14-26.04", "14-25.10"]
+  variants: [trusty, xenial, bionic]
   size: 29724688
   cmd: [/bin/bash]
   shell: dash
@@ -65,6 +74,7 @@
 - name: bash
   about: bash on Alpine.
   tags: ["5.2", "5", latest]
+  versions: ["3-5.0-4.0-57"]
   size: 6130000
   entrypoint: [/usr/local/bin/docker-entrypoint.sh]
   cmd: [bash]
@@ -78,6 +88,7 @@
 - name: curlimages/curl
   about: curl on Alpine.
   tags: ["8.9.1", "8.10.1", "8.12.1", latest]
+  versions: ["7.65-88.0-3", "8.0-20.0-2"]
   size: 9700000
   user: "100"
   entrypoint: [/entrypoint.sh]
@@ -92,6 +103,7 @@
 - name: nicolaka/netshoot
   about: Tools for looking at a network.
   tags: ["v0.13", latest]
+  versions: ["v0.1-15"]
   size: 201000000
   cmd: [bash]
   shell: ash
@@ -102,6 +114,7 @@
 - name: registry.k8s.io/e2e-test-images/jessie-dnsutils
   about: DNS tools, as used in the DNS debugging page of the documentation.
   tags: ["1.3", "1.7"]
+  versions: ["1.0-7"]
   size: 110000000
   entrypoint: [sleep, infinity]
   shell: dash
@@ -126,6 +139,7 @@
 - name: registry.k8s.io/etcd
   about: A part of the control plane.
   tags: ["3.6.6-0"]
+  versions: ["3.0-7.0-30"]
   size: 23000000
   entrypoint: [/usr/local/bin/etcd]
   extraTools: [/usr/local/bin/etcdctl, /usr/local/bin/etcdutl]
@@ -172,6 +186,7 @@
 - name: registry.k8s.io/metrics-server/metrics-server
   about: Asks the kubelets what nodes and Pods use, and answers for metrics.k8s.io.
   tags: [v0.7.2, v0.8.0, v0.8.1]
+  versions: ["v0.3-8.0-7"]
   size: 22500000
   entrypoint: [/metrics-server]
   user: "65534"
@@ -227,6 +242,7 @@
 - name: ghcr.io/flannel-io/flannel
   about: The agent of flannel; it sets routes and the tunnel of its node.
   tags: [v0.27.4, v0.27.0, v0.26.7]
+  versions: ["v0.20-28.0-7"]
   size: 34500000
   entrypoint: [/opt/bin/flanneld]
   tools: busybox
@@ -244,6 +260,7 @@
 - name: quay.io/calico/node
   about: The agent of Calico; routes, and rules for NetworkPolicies.
   tags: [v3.31.2, v3.30.3]
+  versions: ["v3.0-32.0-8"]
   size: 156000000
   entrypoint: [start_runit]
   programs:
@@ -295,6 +312,7 @@
 - name: quay.io/metallb/controller
   about: MetalLB's controller; it gives Services of type LoadBalancer addresses.
   tags: [v0.15.2, v0.14.9]
+  versions: ["v0.9-15.0-12"]
   size: 32000000
   entrypoint: [/controller]
   programs:
@@ -307,6 +325,7 @@
 - name: quay.io/metallb/speaker
   about: MetalLB's speaker; one of them answers for each address.
   tags: [v0.15.2, v0.14.9]
+  versions: ["v0.9-15.0-12"]
   size: 50000000
   entrypoint: [/speaker]
   programs:
@@ -318,6 +337,7 @@
 - name: registry.k8s.io/ingress-nginx/controller
   about: The Ingress controller with nginx inside; it passes requests straight to endpoints.
   tags: [v1.14.0, v1.13.3]
+  versions: ["v1.0-15.0-9"]
   size: 108000000
   entrypoint: [/usr/bin/dumb-init, --]
   programs:
@@ -358,6 +378,7 @@
 - name: traefik
   about: A proxy that follows Gateways and HTTPRoutes.
   tags: [v3.7, v3.6, latest]
+  versions: ["v2.0-11.0-40", "v3.0-7.0-15", "2.0-11.0-40", "3.0-7.0-15"]
   size: 52000000
   entrypoint: [/entrypoint.sh]
   cmd: [traefik]
@@ -419,6 +440,7 @@
 - name: registry.k8s.io/coredns/coredns
   about: CoreDNS; it answers names as its Corefile says.
   tags: [v1.14.2, v1.13.1, v1.12.1]
+  versions: ["v1.6-14.0-9"]
   size: 22300000
   entrypoint: [/coredns]
   programs:
@@ -452,6 +474,8 @@
 - name: quay.io/prometheus/prometheus
   about: Asks what it is told to ask, keeps the answers, and calls somebody when a rule says so.
   tags: [v3.5.0, v3.4.2]
+  versions: ["v2.0-55.0-9", "v3.0-11.0-5"]
+  aliases: [prom/prometheus]
   size: 118000000
   shell: ash
   tools: busybox
@@ -478,6 +502,7 @@
 - name: quay.io/prometheus-operator/prometheus-config-reloader
   about: Stands beside a Prometheus and tells it when its files have changed.
   tags: [v0.84.0]
+  versions: ["v0.40-91.0-3"]
   size: 14500000
   entrypoint: [/bin/prometheus-config-reloader]
   programs:

@@ -2,6 +2,7 @@
 - name: registry.k8s.io/e2e-test-images/agnhost
   about: The Kubernetes test image; its first argument says what it is.
   tags: ["2.39", "2.40", "2.43", "2.45", "2.47", "2.53"]
+  versions: ["2.1-66.0-2"]
   size: 52000000
   entrypoint: [/agnhost]
   cmd: [pause]
@@ -85,6 +86,7 @@
 - name: registry.k8s.io/e2e-test-images/nginx
   about: The web server of the Kubernetes tests.
   tags: ["1.14-4", "1.15-4"]
+  versions: ["1.14-28.0"]
   size: 40000000
   entrypoint: [nginx, -g, daemon off;]
   stopSignal: QUIT
@@ -101,6 +103,7 @@
 - name: registry.k8s.io/e2e-test-images/busybox
   about: The busybox of the Kubernetes tests.
   tags: ["1.29-4", "1.36.1-1"]
+  versions: ["1.29-37.0-1"]
   size: 2156519
   cmd: [sh]
   shell: ash

@@ -9,6 +9,7 @@ use super::document;
 use super::executable::{Dialect, Executable, Flavour, Tool};
 use super::reference::Reference;
 use super::spec::{FileSpec, ImageSpec};
+use super::tags::with_tag;
 use crate::cri::ImageInfo;
 use crate::fs::{Content, Directory, File, Meta, Node, path};
 use crate::signal::Signal;
@@ -44,7 +45,53 @@ pub struct Image {
 /// All images of all registries.
 #[derive(Clone, Debug, Default)]
 pub struct Catalogue {
-    repositories: BTreeMap<String, BTreeMap<String, Arc<Image>>>,
+    repositories: BTreeMap<String, Repository>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Repository {
+    listed: BTreeMap<String, Arc<Image>>,
+    /// In the order in which they were added; the last that has a tag wins.
+    sources: Vec<Arc<Source>>,
+}
+
+/// A description with its files, which all its tags share.
+#[derive(Debug)]
+struct Source {
+    spec: Arc<ImageSpec>,
+    root: Directory,
+    alpine: Option<Box<Source>>,
+}
+
+impl Source {
+    fn new(spec: ImageSpec) -> Result<Self, String> {
+        let alpine = spec.on_alpine().map(Self::new).transpose()?.map(Box::new);
+        Ok(Self { root: build_root(&spec)?, spec: Arc::new(spec), alpine })
+    }
+
+    fn image(&self, reference: Reference) -> Arc<Image> {
+        let tag = reference.tag.as_deref().unwrap_or("latest");
+        let source = self.alpine.as_deref().filter(|_| tag.contains("alpine")).unwrap_or(self);
+        let spec = with_tag(&source.spec, tag);
+        Arc::new(build_image(reference, spec, source.root.clone()))
+    }
+}
+
+impl Repository {
+    fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
+        let tag = reference.tag.as_deref().unwrap_or("latest");
+        let listed = match &reference.digest {
+            Some(digest) => self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str())),
+            None => self.listed.get(tag),
+        };
+        listed.cloned().or_else(|| {
+            let has_tag = |spec: &ImageSpec| spec.tags.iter().any(|own| own == tag) || spec.has_tag_by_rule(tag);
+            let by_tag = self.sources.iter().rfind(|source| has_tag(&source.spec));
+            // The real digests are not known, so every digest exists.
+            let source = by_tag.or(self.sources.last().filter(|_| reference.digest.is_some()))?;
+            Some(source.image(reference.clone()))
+        })
+    }
 }
 
 impl Catalogue {
@@ -86,16 +133,16 @@ impl Catalogue {
     /// An image name or file is invalid.
     pub fn overlay(&mut self, specs: Vec<ImageSpec>) -> Result<(), String> {
         for spec in specs {
-            let spec = Arc::new(spec);
-            let root = build_root(&spec)?;
+            let source = Arc::new(Source::new(spec)?);
+            let spec = &source.spec;
             for name in [&spec.name].into_iter().chain(&spec.aliases) {
                 let name = Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
                 let repository = self.repositories.entry(name.name()).or_default();
                 let tags = if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
+                repository.sources.push(Arc::clone(&source));
                 for tag in tags {
-                    let spec = with_tag(&spec, &tag);
                     let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
-                    repository.insert(tag, Arc::new(build_image(reference, spec, root.clone())));
+                    repository.listed.insert(tag, source.image(reference));
                 }
             }
         }
@@ -103,13 +150,8 @@ impl Catalogue {
     }
 
     #[must_use]
-    pub fn get(&self, reference: &Reference) -> Option<&Arc<Image>> {
-        let repository = self.repositories.get(&reference.name())?;
-        match (&reference.digest, &reference.tag) {
-            (Some(digest), _) => repository.values().find(|image| image.info.digest.ends_with(digest.as_str())),
-            (None, Some(tag)) => repository.get(tag),
-            (None, None) => None,
-        }
+    pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
+        self.repositories.get(&reference.name())?.get(reference)
     }
 
     /// Whether a registry holds a repository of this name.
@@ -130,9 +172,9 @@ impl Catalogue {
         self.repositories.keys().filter_map(|name| name.split('/').next()).map(Arc::from).collect()
     }
 
-    /// All images, by name and tag.
+    /// The images of all listed tags.
     pub fn iter(&self) -> impl Iterator<Item = &Arc<Image>> {
-        self.repositories.values().flat_map(BTreeMap::values)
+        self.repositories.values().flat_map(|repository| repository.listed.values())
     }
 }
 
@@ -143,9 +185,10 @@ fn sha256(text: &str) -> String {
 
 fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> Image {
     let named = reference.to_string();
+    let digest = reference.digest.clone().unwrap_or_else(|| sha256(&format!("manifest of {named}")));
     let info = ImageInfo {
         id: sha256(&format!("config of {named}")).into(),
-        digest: format!("{}@{}", reference.name(), sha256(&format!("manifest of {named}"))).into(),
+        digest: format!("{}@{digest}", reference.name()).into(),
         reference: named.into(),
         size: spec.size,
         user: spec.user.as_str().into(),
@@ -153,20 +196,6 @@ fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> I
     };
     let user = user_id(&spec.user);
     Image { reference, info, spec, root, user }
-}
-
-/// Replaces `${tag}` in environment variables with the tag's leading version number, or that of the first tag if it has none.
-fn with_tag(spec: &Arc<ImageSpec>, tag: &str) -> Arc<ImageSpec> {
-    if !spec.env.values().any(|value| value.contains("${tag}")) {
-        return Arc::clone(spec);
-    }
-    let number =
-        |tag: &str| tag.chars().take_while(|letter| letter.is_ascii_digit() || *letter == '.').collect::<String>();
-    let version = Some(number(tag)).filter(|version| !version.is_empty());
-    let version = version.or_else(|| spec.tags.first().map(|first| number(first))).unwrap_or_default();
-    let mut spec = ImageSpec::clone(spec);
-    spec.env.values_mut().for_each(|value| *value = value.replace("${tag}", &version));
-    Arc::new(spec)
 }
 
 fn user_id(user: &str) -> u32 {

@@ -11,6 +11,7 @@ pub mod executable;
 pub mod reference;
 pub mod spec;
 pub mod store;
+pub(crate) mod tags;
 pub mod units;
 
 pub use catalogue::{Catalogue, Image};

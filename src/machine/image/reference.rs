@@ -42,6 +42,9 @@ impl Reference {
             Some((first, rest)) if first.to_lowercase() != first => (first, rest.to_owned()),
             _ => (registry, repository),
         };
+        let registry = if registry == "index.docker.io" { "docker.io" } else { registry };
+        let is_official = registry == "docker.io" && !repository.contains('/');
+        let repository = if is_official { format!("library/{repository}") } else { repository };
         if repository.to_lowercase() != repository {
             return Err(format!("invalid reference format: repository name ({repository}) must be lowercase"));
         }

@@ -28,6 +28,17 @@ pub struct ImageSpec {
     pub aliases: Vec<String>,
     /// The tags that exist; each is an image of its own with its own digest.
     pub tags: Vec<String>,
+    /// Further versions that exist, with a range for each number: `1.7-30.0-15`, `v2.0-9`. A tag may leave out the last numbers
+    /// and add a revision, as in `3.5.1-0`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub versions: Vec<String>,
+    /// Words that may follow a version or be a tag by themselves: `slim`, `alpine` (which has busybox and ash), `debian` (the
+    /// names of its releases).
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub variants: Vec<String>,
+    /// Whether the variant `alpine` has `/bin/bash`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub bash_on_alpine: bool,
     /// Compressed size in bytes.
     pub size: u64,
     /// The only CPU architecture that the image is built for (`arm64`); all when absent. A node with another architecture pulls

@@ -82,7 +82,7 @@ impl Store {
             RegistryState::Slow(percent) => (speed * percent / 100).max(1),
             RegistryState::Reachable | RegistryState::Private => speed.max(1),
         };
-        if is_present || login_fails(pull, image, state) {
+        if is_present || login_fails(pull, &image, state) {
             return RESOLVE_DURATION;
         }
         let transfer = u128::from(image.info.size) * 1_000_000 / u128::from(speed);
@@ -126,10 +126,10 @@ impl Store {
             }
             return dial(format!("dial tcp: lookup {host}: no such host"));
         };
-        if login_fails(pull, image, state) {
+        if login_fails(pull, &image, state) {
             return failed("Unknown", DENIED.into());
         }
-        Ok(Arc::clone(image))
+        Ok(image)
     }
 }
 

@@ -99,7 +99,7 @@ impl Machine {
     /// [`RuntimeError::InvalidImageName`], [`RuntimeError::ImageMissing`].
     pub fn preload_image(&mut self, image: &str) -> Result<ImageInfo, RuntimeError> {
         let reference = parse(image)?;
-        let found = self.catalogue.get(&reference).map(Arc::clone);
+        let found = self.catalogue.get(&reference);
         let found = found.ok_or_else(|| RuntimeError::ImageMissing(reference.to_string()))?;
         let info = found.info.clone();
         if self.images.insert(found) {
@@ -114,7 +114,7 @@ impl Machine {
     /// [`RuntimeError::InvalidImageName`], [`RuntimeError::ImageMissing`].
     pub fn import_image(&mut self, image: &str) -> Result<(), RuntimeError> {
         let reference = parse(image)?;
-        let found = self.catalogue.get(&reference).map(|found| (**found).clone());
+        let found = self.catalogue.get(&reference).map(Arc::unwrap_or_clone);
         let mut found = found.ok_or_else(|| RuntimeError::ImageMissing(reference.to_string()))?;
         found.info.digest = Arc::clone(&found.info.id);
         let size = found.info.size;
