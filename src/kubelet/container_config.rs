@@ -10,6 +10,7 @@ use super::environment;
 use super::pod_worker::PodWorker;
 use super::qos;
 use super::shared::Scope;
+use super::stand_in;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ConfigError {
@@ -46,6 +47,7 @@ impl PodWorker {
             Some(_) => self.slots[slot].restart_count(scope.machine) + 1,
             None => 0,
         };
+        let image = scope.machine.image_status(spec.image.as_deref().unwrap_or_default()).ok().flatten();
         Ok(ContainerConfig {
             name: spec.name.as_str().into(),
             attempt,
@@ -68,6 +70,7 @@ impl PodWorker {
             tty: spec.tty == Some(true),
             target: self.target_of(&self.slots[slot]),
             termination_message_path: spec.termination_message_path.clone(),
+            stand_in: image.filter(|image| image.is_stand_in).map(|_| Box::new(stand_in::expectations(&pod, spec))),
             env,
         })
     }

@@ -61,6 +61,7 @@ pub mod sandbox;
 mod server;
 pub mod service_env;
 pub mod shared;
+mod stand_in;
 pub mod static_pods;
 pub mod status_manager;
 pub mod streams;

@@ -51,6 +51,19 @@ pub struct ContainerConfig {
     pub target: Option<ContainerId>,
     /// Defaults to `/dev/termination-log`.
     pub termination_message_path: Option<String>,
+    /// Set if the image is a stand-in.
+    pub stand_in: Option<Box<Expectations>>,
+}
+
+/// What a Pod expects of a container, which is all that a stand-in knows about its image.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Expectations {
+    /// The TCP ports that it declares or is probed on.
+    pub ports: Vec<u16>,
+    /// The commands of its probes and hooks.
+    pub commands: Vec<Vec<String>>,
+    /// Whether it is meant to end, like an init container.
+    pub completes: bool,
 }
 
 /// The container resources that can be resized in place.

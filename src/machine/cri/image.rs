@@ -19,6 +19,8 @@ pub struct ImageInfo {
     pub user: Arc<str>,
     /// `STOPSIGNAL`, [`Signal::Term`] when the image does not say.
     pub stop_signal: Signal,
+    /// Whether the catalogue does not know the image and made it up.
+    pub is_stand_in: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -9,6 +9,7 @@ use super::document;
 use super::executable::{Dialect, Executable, Flavour, Tool};
 use super::reference::Reference;
 use super::spec::{FileSpec, ImageSpec};
+use super::stand_in;
 use super::tags::with_tag;
 use crate::cri::ImageInfo;
 use crate::fs::{Content, Directory, File, Meta, Node, path};
@@ -46,6 +47,8 @@ pub struct Image {
 #[derive(Clone, Debug, Default)]
 pub struct Catalogue {
     repositories: BTreeMap<String, Repository>,
+    /// What unknown images are made from; they are missing without it.
+    stand_in: Option<Arc<Source>>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -151,7 +154,20 @@ impl Catalogue {
 
     #[must_use]
     pub fn get(&self, reference: &Reference) -> Option<Arc<Image>> {
-        self.repositories.get(&reference.name())?.get(reference)
+        if let Some(repository) = self.repositories.get(&reference.name()) {
+            return repository.get(reference);
+        }
+        let source = self.stand_in.as_ref().filter(|_| stand_in::is_plausible(reference, self.repositories.keys()))?;
+        let mut image = source.image(reference.clone());
+        Arc::make_mut(&mut image).info.is_stand_in = true;
+        Some(image)
+    }
+
+    /// This catalogue with a stand-in for every unknown image of a plausible name.
+    #[must_use]
+    pub fn with_stand_ins(&self) -> Self {
+        let source = Source::new(stand_in::image()).expect("the files of the stand-in are valid");
+        Self { stand_in: Some(Arc::new(source)), ..self.clone() }
     }
 
     /// Whether a registry holds a repository of this name.
@@ -191,6 +207,7 @@ fn build_image(reference: Reference, spec: Arc<ImageSpec>, root: Directory) -> I
         digest: format!("{}@{digest}", reference.name()).into(),
         reference: named.into(),
         size: spec.size,
+        is_stand_in: false,
         user: spec.user.as_str().into(),
         stop_signal: spec.stop_signal.unwrap_or(Signal::Term),
     };

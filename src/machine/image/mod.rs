@@ -10,6 +10,7 @@ pub mod document;
 pub mod executable;
 pub mod reference;
 pub mod spec;
+pub(crate) mod stand_in;
 pub mod store;
 pub(crate) mod tags;
 pub mod units;

@@ -6,8 +6,8 @@ use crate::cri::{
     ContainerId, ContainerState, ExecConfig, ExecId, Exit, ExitReason, LogStream, MachineEventKind, RuntimeError,
 };
 use crate::fs::{Directory, Errno, Node, path};
-use crate::image::Executable;
 use crate::image::spec::{EndSpec, LogSpec, ProgramSpec, Template};
+use crate::image::{Executable, stand_in};
 use crate::kernel::container::Container;
 use crate::kernel::cpu::CpuAccount;
 use crate::kernel::descriptor::{OpenId, OpenKind};
@@ -64,7 +64,8 @@ impl Kernel<'_> {
             }
         }
         let search = env.get("PATH").cloned();
-        let command = match self.find_command(id, user, &cwd, search.as_deref(), &argv) {
+        let found = self.find_command(id, user, &cwd, search.as_deref(), &argv);
+        let command = match self.stand_in_command(id, found.is_ok(), cause).map_or(found, Ok) {
             Ok(command) if is_wrong_arch => exec_format_error_command(command),
             Ok(command) => command,
             Err(error) => return Err(self.fail_start(id, &argv[0], error, cause)),
@@ -100,6 +101,19 @@ impl Kernel<'_> {
         }
         self.emit(cause, MachineEventKind::ContainerStarted { container: id });
         Ok(())
+    }
+
+    /// What runs in a container of an unknown image. A command that somebody types into, such as a shell, runs as it is.
+    fn stand_in_command(&mut self, id: ContainerId, has_command: bool, cause: CauseId) -> Option<ResolvedCommand> {
+        let Container { config, argv, .. } = self.sandbox.containers.get(&id)?;
+        let mut expected = config.stand_in.clone().filter(|_| !(config.stdin && has_command))?;
+        // A sidecar is often probed on its neighbour's port.
+        expected.ports.retain(|port| !self.sandbox.listeners.contains_key(port));
+        let program = Executable::Program(Arc::new(stand_in::program(&config.image, &expected)));
+        let command = ResolvedCommand { executable: Arc::new(program), argv: Arc::clone(argv) };
+        let note = stand_in::note(&config.image, &expected).into();
+        self.emit(cause, MachineEventKind::NotModelled { container: id, note });
+        Some(command)
     }
 
     fn fail_start(&mut self, id: ContainerId, command: &str, error: Errno, cause: CauseId) -> RuntimeError {
@@ -189,6 +203,8 @@ impl Kernel<'_> {
         };
         let (env, user, cwd) = (Arc::clone(&container.env), container.user(), working_dir(container));
         let search = env.get("PATH").cloned();
+        let is_expected = container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));
+        let config = if is_expected { ExecConfig { argv: vec!["/bin/true".into()], ..config } } else { config };
         let command = match self.find_command(id, user, &cwd, search.as_deref(), &config.argv) {
             Ok(command) => command,
             Err(error) => {

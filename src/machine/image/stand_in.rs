@@ -1,0 +1,96 @@
+//! Stand-ins for images that the catalogue does not know: which names get one, and what it does.
+
+use super::Reference;
+use super::executable::{Dialect, Flavour};
+use super::spec::{EndSpec, FileSpec, ImageSpec, ListenSpec, LogSpec, ProgramSpec, ReactionSpec, RouteSpec, Template};
+use crate::cri::Expectations;
+use crate::signal::Signal;
+
+/// Tags without a number that projects commonly publish.
+const NAMED_TAGS: [&str; 15] = [
+    "latest", "stable", "main", "master", "edge", "lts", "dev", "prod", "local", "nightly", "alpine", "slim", "debug",
+    "nonroot", "canary",
+];
+/// An empty list of admission rules, so that a stand-in for a webhook admits everything.
+const RULES: &str = "/etc/stand-in/rules.yaml";
+/// Compressed bytes; typical of a service written in Go.
+const SIZE: u64 = 20_000_000;
+
+/// Whether somebody could have published this. Mistyped names of `known` repositories, and names that are meant to fail, are
+/// missing as they are in reality.
+pub(super) fn is_plausible<'a>(reference: &Reference, mut known: impl Iterator<Item = &'a String>) -> bool {
+    let is_plausible_tag = |tag: &str| match tag.parse::<u32>() {
+        Ok(number) => number != 404,
+        Err(_) => {
+            tag.contains(|letter: char| letter.is_ascii_digit())
+                || tag.split('-').any(|word| NAMED_TAGS.contains(&word))
+        }
+    };
+    let name = reference.name();
+    let plain = name.replace(['-', '_'], "");
+    reference.tag.as_deref().is_none_or(is_plausible_tag)
+        && !["invalid", "nonexist", "notexist", "nosuch"].iter().any(|word| plain.contains(word))
+        && !known.any(|known| is_typo(name.as_bytes(), known.as_bytes()))
+}
+
+/// Whether one letter was added, dropped, changed or swapped with the next.
+fn is_typo(one: &[u8], other: &[u8]) -> bool {
+    let same = one.iter().zip(other).take_while(|(one, other)| one == other).count();
+    match (&one[same..], &other[same..]) {
+        ([a, b, one @ ..], [c, d, other @ ..]) if (a, b) == (d, c) && one == other => true,
+        (one, other) => one.get(1..) == other.get(1..) || one.get(1..) == Some(other) || Some(one) == other.get(1..),
+    }
+}
+
+pub(super) fn image() -> ImageSpec {
+    ImageSpec {
+        size: SIZE,
+        // A number other than 0 satisfies `runAsNonRoot`.
+        user: "65532".into(),
+        entrypoint: vec!["/stand-in".into()],
+        shell: Some(Dialect::Ash),
+        bash: true,
+        tools: Some(Flavour::Busybox),
+        extra_tools: vec!["curl".into()],
+        files: [(RULES.to_owned(), FileSpec::Text("[]\n".into()))].into(),
+        ..ImageSpec::default()
+    }
+}
+
+/// What the user is told, in an Event and in the log.
+pub(crate) fn note(image: &str, expected: &Expectations) -> String {
+    let does = if expected.completes {
+        "ends with 0 after a second"
+    } else {
+        "listens on the declared ports, answers probes and ends on SIGTERM"
+    };
+    format!(
+        "the image \"{image}\" is not in the catalogue. A stand-in runs instead of its command: it {does}. Describe the image under spec.images of a scenario (docs/images.md)."
+    )
+}
+
+/// The main process.
+pub(crate) fn program(image: &str, expected: &Expectations) -> ProgramSpec {
+    let health =
+        RouteSpec { path: "/grpc.health.v1.Health/Check".into(), body: "SERVING".into(), ..RouteSpec::default() };
+    let page = |method: &str| RouteSpec {
+        method: Some(method.into()),
+        body: format!("podlab stand-in for {image} in ${{hostname}}\n"),
+        ..RouteSpec::default()
+    };
+    let listen = |port: &u16| ListenSpec {
+        port: Template(port.to_string()),
+        routes: vec![health.clone(), page("GET"), page("HEAD")],
+        admission: Some(RULES.into()),
+        ..ListenSpec::default()
+    };
+    ProgramSpec {
+        log: vec![LogSpec { text: format!("podlab: {}", note(image, expected)), ..LogSpec::default() }],
+        listen: expected.ports.iter().map(listen).collect(),
+        signals: [Signal::Term, Signal::Int]
+            .map(|signal| (signal, ReactionSpec { exit: Some(0), drain: true, ..ReactionSpec::default() }))
+            .into(),
+        ends: expected.completes.then(|| EndSpec { after: Template("1s".into()), ..EndSpec::default() }),
+        ..ProgramSpec::default()
+    }
+}
