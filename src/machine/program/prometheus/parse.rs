@@ -181,7 +181,7 @@ impl Parser<'_> {
 
     fn unary_expr(&mut self) -> Result<Query, String> {
         if self.eat("-") {
-            let (left, right) = (Query::Number(0.0), self.unary_expr()?);
+            let (left, right) = (Query::Number(0.0), self.binary(u8::MAX)?);
             let operator = Operator::Subtract;
             return Ok(Query::Binary(Box::new(Binary { operator, is_bool: false, matching: None, left, right })));
         }
