@@ -145,13 +145,14 @@ impl Parser<'_> {
                 if case == '^' { Operation::Upper(!is_all) } else { Operation::Lower(!is_all) }
             }
             Some('@') if self.is_bash() => {
-                take(self, 2);
-                match after.as_bytes().get(1) {
+                let operation = match after.as_bytes().get(1) {
                     Some(b'Q') => Operation::Quoted,
                     Some(b'U') => Operation::Upper(false),
                     Some(b'L') => Operation::Lower(false),
                     _ => return Ok(None),
-                }
+                };
+                take(self, 2);
+                operation
             }
             _ => return Ok(None),
         }))
