@@ -59,7 +59,12 @@ pub fn mkdir(context: &mut Context<'_, '_>) -> i32 {
             match view.find(&directory) {
                 Ok(NodeRef::Directory(_)) => {}
                 Ok(_) => return Err(Errno::Exists),
-                Err(_) => view.make_directory(&directory, 0o777)?,
+                Err(_) => {
+                    view.make_directory(&directory, 0o777)?;
+                    if let Some(mode) = mode.filter(|_| length == parts.len()) {
+                        view.set_meta(&directory, |meta| meta.mode = mode)?;
+                    }
+                }
             }
         }
         Ok(())

@@ -62,7 +62,9 @@ pub fn ls(context: &mut Context<'_, '_>) -> i32 {
             .and_then(|view| Ok((listing.file_info(&view, &full, operand)?, view.find(&full).is_ok_and(is_directory))))
         {
             // The long format shows a link itself; the short format follows it.
-            Ok((row, true)) if !listing.has('d') && (row.kind == 'd' || !listing.has('l')) => {
+            Ok((row, true))
+                if !listing.has('d') && (row.kind == 'd' || !listing.has('l') || operand.ends_with('/')) =>
+            {
                 directories.push((full, operand.to_owned()));
             }
             Ok((row, _)) => files.push(row),

@@ -1,6 +1,7 @@
 //! `mount` and `df`: what is mounted in the container, and how full it is.
 
 use super::Context;
+use super::filter::arguments::Arguments;
 use super::memory::human_size;
 use crate::cri::{Mount, MountSource};
 use crate::image::executable::Flavour;
@@ -68,13 +69,15 @@ fn mount_table(context: &mut Context<'_, '_>) -> Vec<MountEntry> {
 
 /// `mount`: only lists, because containers lack the privilege to mount.
 pub fn mount(context: &mut Context<'_, '_>) -> i32 {
-    let (_, operands) = context.options();
-    if !operands.is_empty() {
+    let arguments = Arguments::parse(&context.argv[1..], "to");
+    if !arguments.operands.is_empty() {
         context.print_error("permission denied (are you root?)");
         return 1;
     }
     for MountEntry { device, target, kind, options, .. } in mount_table(context) {
-        context.print_line(&format!("{device} on {target} type {kind} ({options})"));
+        if arguments.value('t').is_none_or(|kinds| kinds.split(',').any(|wanted| wanted == kind)) {
+            context.print_line(&format!("{device} on {target} type {kind} ({options})"));
+        }
     }
     0
 }

@@ -12,11 +12,13 @@ const SECTOR: u64 = 512;
 /// `stat [-c format] file…`
 pub fn stat(context: &mut Context<'_, '_>) -> i32 {
     let mut args = context.argv[1..].iter();
-    let (mut format, mut files) = (None, Vec::new());
+    let (mut format, mut files, mut follows) = (None, Vec::new(), false);
     while let Some(arg) = args.next() {
         match arg.as_str() {
             "-c" | "--format" => format = args.next().cloned(),
-            "-L" | "-t" | "-f" => {}
+            "-L" | "--dereference" => follows = true,
+            "-Lc" => (follows, format) = (true, args.next().cloned()),
+            "-t" | "-f" => {}
             arg => match arg.strip_prefix("--format=").or(arg.strip_prefix("-c")) {
                 Some(given) => format = Some(given.to_owned()),
                 None => files.push(arg.to_owned()),
@@ -30,7 +32,9 @@ pub fn stat(context: &mut Context<'_, '_>) -> i32 {
     let mut status = 0;
     for file in files {
         let full = context.path(&file);
-        match context.view().and_then(|view| lstat(&view, &full, &file)) {
+        let follows = follows || file.ends_with('/');
+        match context.view().and_then(|view| lstat(&view, &if follows { view.canonical(&full)? } else { full }, &file))
+        {
             Ok(info) => {
                 let text = expand_format(format.as_deref().unwrap_or(DEFAULT_FORMAT), &info, context);
                 context.print_line(&text);

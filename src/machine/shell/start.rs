@@ -66,7 +66,7 @@ impl Shell {
     #[must_use]
     pub fn new(dialect: Dialect, argv: &[String], env: &BTreeMap<String, String>, pid: u32, now: SimTime) -> Self {
         let invocation = parse_args(&argv[1..], dialect);
-        let called = path::base_name(argv.first().map_or("sh", String::as_str)).to_owned();
+        let called = argv.first().map_or("sh", String::as_str).to_owned();
         let exported =
             |value: &String| Variable { value: Some(value.as_str().into()), is_exported: true, ..Variable::default() };
         let mut variables: BTreeMap<String, Variable> =

@@ -158,6 +158,10 @@ impl Shell {
                     self.frames.push(Frame::Read(request));
                     return Flow::BlockUntil(WaitReason::Pipe(pipe), deadline);
                 }
+                Ok(ReadOutcome::Eof) if matches!(request.list, Some(ArrayMode::Lines(_))) => {
+                    status = 0;
+                    break;
+                }
                 Ok(ReadOutcome::Eof | ReadOutcome::Zeros) | Err(_) => break,
             }
         }
