@@ -217,8 +217,8 @@ pub fn logs(worker: &PodWorker, options: &LogOptions, machine: &Machine, now: Si
 
 fn format_line(line: &LogLine, timestamps: bool) -> String {
     match timestamps {
-        true => format!("{:.9} {}\n", time::timestamp(line.at), line.text),
-        false => format!("{}\n", line.text),
+        true => format!("{:.9} {}{}", time::timestamp(line.at), line.text, line.ending()),
+        false => format!("{}{}", line.text, line.ending()),
     }
 }
 

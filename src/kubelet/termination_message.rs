@@ -33,7 +33,7 @@ fn log_tail(runtime: &ContainerStatus, machine: &Machine) -> String {
         if bytes > LOG_BYTES_MAX {
             break;
         }
-        lines.push(format!("{}\n", line.text));
+        lines.push(format!("{}{}", line.text, line.ending()));
     }
     lines.reverse();
     lines.concat()

@@ -190,6 +190,16 @@ pub struct LogLine {
     pub stream: LogStream,
     /// Without the line end.
     pub text: Arc<str>,
+    /// Whether no line end followed: the CRI log's tag `P`.
+    pub is_partial: bool,
+}
+
+impl LogLine {
+    /// What followed the text.
+    #[must_use]
+    pub fn ending(&self) -> &'static str {
+        if self.is_partial { "" } else { "\n" }
+    }
 }
 
 /// A command to run inside a running container.

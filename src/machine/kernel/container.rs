@@ -150,22 +150,23 @@ impl Log {
             rest = &rest[end + 1..];
             while line.len() > LINE_MAX {
                 let chunk: Vec<u8> = line.drain(..LINE_MAX).collect();
-                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&chunk).into() });
+                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&chunk).into(), is_partial: true });
             }
-            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into() });
+            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into(), is_partial: false });
         }
         self.partial[stream as usize].extend_from_slice(rest);
         while self.partial[stream as usize].len() > LINE_MAX {
             let line: Vec<u8> = self.partial[stream as usize].drain(..LINE_MAX).collect();
-            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into() });
+            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into(), is_partial: true });
         }
     }
 
     /// Flushes partial lines when the container exits.
     pub fn finish(&mut self, at: SimTime) {
         for stream in [LogStream::Stdout, LogStream::Stderr] {
-            if !self.partial[stream as usize].is_empty() {
-                self.write(at, stream, b"\n");
+            let rest = std::mem::take(&mut self.partial[stream as usize]);
+            if !rest.is_empty() {
+                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&rest).into(), is_partial: true });
             }
         }
     }

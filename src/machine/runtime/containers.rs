@@ -16,7 +16,7 @@ use crate::kernel::process::ProcessState;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime};
 
-/// The termination message is truncated to this many bytes. Source: `pkg/kubelet/container/runtime.go`.
+/// The termination message is the last this many bytes. Source: `pkg/kubelet/container/runtime.go`.
 const TERMINATION_MESSAGE_MAX: usize = 4096;
 
 impl Machine {
@@ -203,7 +203,7 @@ impl Machine {
             Some(crate::fs::Node::File(file)) => file.bytes(),
             _ => return String::new(),
         };
-        String::from_utf8_lossy(&bytes[..bytes.len().min(TERMINATION_MESSAGE_MAX)]).into_owned()
+        String::from_utf8_lossy(&bytes[bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX)..]).into_owned()
     }
 
     /// Runs a command in a running container. Completes with [`MachineEventKind::ExecFinished`],
