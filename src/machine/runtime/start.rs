@@ -21,14 +21,14 @@ use podlab_engine::{CauseId, VecMap};
 /// The architecture of every machine; the kubelet reports it as `kubernetes.io/arch`.
 const ARCHITECTURE: &str = "amd64";
 
-/// Stands in for a binary of another architecture: runc prints the error and exits with 255.
-fn exec_format_error_command(command: ResolvedCommand) -> ResolvedCommand {
-    let named = command.argv.first().map_or("", String::as_str);
+/// Stands in for a binary of another architecture or a script without `#!`: runc prints the error and exits with 255.
+fn exec_format_error_command(argv: Arc<[String]>) -> ResolvedCommand {
+    let named = argv.first().map_or("", String::as_str);
     let text = format!("exec {named}: exec format error");
     let log = vec![LogSpec { text, stderr: true, ..LogSpec::default() }];
     let ends = Some(EndSpec { after: Template("0s".into()), exit: Template("255".into()), log: Vec::new() });
     let program = ProgramSpec { log, ends, ..ProgramSpec::default() };
-    ResolvedCommand { executable: Arc::new(Executable::Program(Arc::new(program))), argv: command.argv }
+    ResolvedCommand { executable: Arc::new(Executable::Program(Arc::new(program))), argv }
 }
 
 /// runc's message for a command that cannot be run.
@@ -66,7 +66,8 @@ impl Kernel<'_> {
         let search = env.get("PATH").cloned();
         let found = self.find_command(id, user, &cwd, search.as_deref(), &argv);
         let command = match self.stand_in_command(id, found.is_ok(), cause).map_or(found, Ok) {
-            Ok(command) if is_wrong_arch => exec_format_error_command(command),
+            Ok(command) if is_wrong_arch => exec_format_error_command(command.argv),
+            Err(Errno::ExecFormat) => exec_format_error_command(argv),
             Ok(command) => command,
             Err(error) => return Err(self.fail_start(id, &argv[0], error, cause)),
         };
@@ -207,6 +208,7 @@ impl Kernel<'_> {
         let config = if is_expected { ExecConfig { argv: vec!["/bin/true".into()], ..config } } else { config };
         let command = match self.find_command(id, user, &cwd, search.as_deref(), &config.argv) {
             Ok(command) => command,
+            Err(Errno::ExecFormat) => exec_format_error_command(config.argv.as_slice().into()),
             Err(error) => {
                 let reason = start_error_message(config.argv.first().map_or("", String::as_str), error);
                 let error = RuntimeError::Exec { exec: exec.to_string(), reason };
