@@ -2,6 +2,7 @@
 
 mod find;
 mod find_expression;
+mod follow;
 mod getent;
 mod ping;
 mod stress;
@@ -12,6 +13,7 @@ mod top;
 mod xargs;
 
 use self::find::Find;
+pub(super) use self::follow::Follow;
 use self::getent::Getent;
 use self::ping::Ping;
 use self::stress::Stress;
@@ -40,6 +42,7 @@ pub(super) enum Job {
     Awk(Awk),
     Etcdctl(Box<Etcdctl>),
     Find(Find),
+    Follow(Follow),
     Getent(Getent),
     Net(NetTool),
     Ping(Ping),
@@ -89,6 +92,7 @@ impl Job {
             Self::Awk(awk) => awk.step(host, kernel, out),
             Self::Etcdctl(etcdctl) => etcdctl.step(host, kernel, out),
             Self::Find(find) => find.step(host, kernel, out),
+            Self::Follow(follow) => follow.step(host, kernel, out),
             Self::Getent(getent) => getent.step(host, kernel, out),
             Self::Net(net) => net.step(host, kernel, out),
             Self::Ping(ping) => ping.step(host, kernel, out),

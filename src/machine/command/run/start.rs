@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{State, Stream, ToolProcess};
 use crate::command::filter::parse_filter;
-use crate::command::job::Job;
+use crate::command::job::{Follow, Job};
 use crate::command::sed_in_place::edit_in_place;
 use crate::command::{Context, run_immediate};
 use crate::cri::MachineEventKind;
@@ -36,6 +36,11 @@ impl ToolProcess {
             "tar" => self.tar(args, host, kernel),
             "sed" if self.try_edit_in_place(&argv, host, kernel) => None,
             name => match parse_filter(&argv, self.tool.flavour) {
+                Ok(Some(command)) if command.follows && command.files.iter().any(|file| is_stored(file)) => {
+                    let follow = Follow::new(command.files, command.filter, args, self.tool.flavour);
+                    self.state = State::Job(Box::new(Job::Follow(follow)));
+                    None
+                }
                 Ok(Some(command)) => {
                     self.state = State::Filter(Box::new(Stream::new(command)));
                     None
@@ -108,4 +113,9 @@ impl ToolProcess {
         self.state = State::Sleep(Some(now + total));
         None
     }
+}
+
+/// Whether a name stands for a file with stored bytes, as opposed to a stream.
+fn is_stored(file: &str) -> bool {
+    file != "-" && !file.starts_with("/proc/") && (!file.starts_with("/dev/") || file.starts_with("/dev/shm/"))
 }
