@@ -1,15 +1,11 @@
 //! The name servers outside the cluster.
 //!
-//! They know only the names that a scenario defines. Other names give SERVFAIL, or NXDOMAIN if they cannot exist in the public
-//! DNS.
+//! They know only the names that a scenario defines. Other names give NXDOMAIN.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use podlab_machine::cri::{DnsData, DnsOutcome, DnsRecord, RecordType};
-
-/// Source: RFC 6761, RFC 6762, and ICANN for `internal`.
-const RESERVED_TLDS: &[&str] = &["invalid", "test", "example", "localhost", "local", "internal", "lan", "corp", "home"];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ExternalDns {
@@ -32,11 +28,7 @@ impl ExternalDns {
                 DnsOutcome::Records(vec![DnsRecord { name: name.to_owned(), data: DnsData::Address(*ip) }])
             }
             Some(_) => DnsOutcome::Records(Vec::new()),
-            None => {
-                let tld = name.rsplit('.').next().unwrap_or_default();
-                let is_reserved = !name.contains('.') || RESERVED_TLDS.contains(&tld);
-                if is_reserved { DnsOutcome::NoSuchName(Vec::new()) } else { DnsOutcome::ServerFailure }
-            }
+            None => DnsOutcome::NoSuchName(Vec::new()),
         })
     }
 }
