@@ -19,6 +19,7 @@ pub mod cri;
 pub mod csi;
 pub mod data;
 pub mod fs;
+mod http;
 pub mod image;
 pub mod kernel;
 pub mod program;

@@ -1,9 +1,9 @@
-//! The connection of a database client: resolves the server's name, then sends requests and receives replies as bytes.
+//! The connection of a client: resolves the server's name, then sends requests and receives replies.
 
 use std::net::{IpAddr, SocketAddr};
 
 use super::resolve::{Resolution, Resolver, resolve_locally};
-use crate::cri::{HttpRequest, Outgoing, OutgoingId, OutgoingResult, resolved_address};
+use crate::cri::{HttpRequest, HttpResponse, Outgoing, OutgoingId, OutgoingResult, resolved_address};
 use crate::kernel::Kernel;
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
@@ -14,7 +14,7 @@ const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);
 
 /// The server's reply, or the reason why there is none.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Received {
+pub(crate) enum Received {
     Bytes(Vec<u8>),
     UnknownHost,
     Refused,
@@ -23,9 +23,12 @@ pub(super) enum Received {
     TimedOut,
 }
 
+/// `Ok(None)` if the server accepted the connection and sent nothing.
+pub(crate) type Outcome = Result<Option<HttpResponse>, Received>;
+
 impl Received {
     /// The C library's message for the connection error.
-    pub(super) fn error_message(&self) -> &'static str {
+    pub(crate) fn error_message(&self) -> &'static str {
         match self {
             Self::UnknownHost => "Name or service not known",
             Self::Refused => "Connection refused",
@@ -37,11 +40,11 @@ impl Received {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Connection {
-    pub(super) name: String,
-    pub(super) port: u16,
+pub(crate) struct Connection {
+    pub(crate) name: String,
+    pub(crate) port: u16,
     protocol: &'static str,
-    pub(super) timeout: SimDuration,
+    pub(crate) timeout: SimDuration,
     address: Option<IpAddr>,
     state: State,
 }
@@ -49,67 +52,83 @@ pub(super) struct Connection {
 #[derive(Clone, Debug)]
 enum State {
     Idle,
-    Resolving(Box<Resolver>, Vec<u8>),
+    Resolving(Box<Resolver>, Option<Box<HttpRequest>>),
     AwaitingReply(OutgoingId, SimTime),
 }
 
 impl Connection {
-    pub(super) fn new(name: &str, port: u16, protocol: &'static str) -> Self {
+    pub(crate) fn new(name: &str, port: u16, protocol: &'static str) -> Self {
         Self { name: name.to_owned(), port, protocol, timeout: CONNECT_TIMEOUT, address: None, state: State::Idle }
     }
 
     /// The resolved address, once known.
-    pub(super) fn address(&self) -> Option<IpAddr> {
+    pub(crate) fn address(&self) -> Option<IpAddr> {
         self.address
     }
 
     /// Resolves the name if necessary and sends bytes; [`Connection::receive`] returns the reply.
-    pub(super) fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
+    pub(crate) fn send(&mut self, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
+        self.send_request(Some(HttpRequest::with_protocol(self.port, self.protocol, bytes)), host, kernel);
+    }
+
+    /// Without a request it only connects.
+    pub(crate) fn send_request(&mut self, request: Option<HttpRequest>, host: HostPid, kernel: &mut Kernel<'_>) {
         match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
-            Some(address) => self.send_to(address, bytes, host, kernel),
-            None => self.state = State::Resolving(Box::new(Resolver::new(&self.name, host, kernel)), bytes),
+            Some(address) => self.send_to(address, request, host, kernel),
+            None => {
+                self.state = State::Resolving(Box::new(Resolver::new(&self.name, host, kernel)), request.map(Box::new))
+            }
         }
     }
 
-    fn send_to(&mut self, address: IpAddr, bytes: Vec<u8>, host: HostPid, kernel: &mut Kernel<'_>) {
+    fn send_to(&mut self, address: IpAddr, request: Option<HttpRequest>, host: HostPid, kernel: &mut Kernel<'_>) {
         self.address = Some(address);
         let to = SocketAddr::new(address, self.port);
-        let request = HttpRequest::with_protocol(self.port, self.protocol, bytes);
-        self.state =
-            State::AwaitingReply(kernel.send_request(host, Outgoing::Http { to, request }), kernel.now + self.timeout);
+        let outgoing = request.map_or(Outgoing::Tcp { to }, |request| Outgoing::Http { to, request });
+        self.state = State::AwaitingReply(kernel.send_request(host, outgoing), kernel.now + self.timeout);
     }
 
     /// Polls for the reply.
     ///
     /// # Errors
     /// The wait step to return while the reply is pending.
-    pub(super) fn receive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Received, Step> {
-        if let State::Resolving(resolver, bytes) = &mut self.state {
+    pub(crate) fn receive(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Received, Step> {
+        Ok(match self.receive_response(host, kernel)? {
+            Ok(Some(response)) => Received::Bytes(response.body.to_vec()),
+            Ok(None) => Received::Closed,
+            Err(failure) => failure,
+        })
+    }
+
+    /// Like [`Self::receive`], with status and headers.
+    pub(crate) fn receive_response(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Result<Outcome, Step> {
+        if let State::Resolving(resolver, unsent) = &mut self.state {
             let resolution = resolver.step(host, kernel);
             if let Resolution::Waiting(request, deadline) = resolution {
                 return Err(Step::Wait(WaitReason::Response(request), Some(deadline)));
             }
-            let bytes = std::mem::take(bytes);
+            let unsent = unsent.take().map(|request| *request);
             let found = match &resolution {
                 Resolution::Records(name, records) => resolved_address(name, records),
                 _ => None,
             };
             let Some(address) = found else {
                 self.state = State::Idle;
-                return Ok(Received::UnknownHost);
+                return Ok(Err(Received::UnknownHost));
             };
-            self.send_to(address, bytes, host, kernel);
+            self.send_to(address, unsent, host, kernel);
         }
-        let State::AwaitingReply(request, deadline) = self.state else { return Ok(Received::Closed) };
+        let State::AwaitingReply(request, deadline) = self.state else { return Ok(Err(Received::Closed)) };
         let received = match kernel.take_response(request) {
-            Some(OutgoingResult::Http(response)) => Received::Bytes(response.body.to_vec()),
-            Some(OutgoingResult::Refused) => Received::Refused,
-            Some(OutgoingResult::NoRoute) => Received::NoRoute,
-            Some(_) => Received::Closed,
+            Some(OutgoingResult::Http(response)) => Ok(Some(response)),
+            Some(OutgoingResult::Connected) => Ok(None),
+            Some(OutgoingResult::Refused) => Err(Received::Refused),
+            Some(OutgoingResult::NoRoute) => Err(Received::NoRoute),
+            Some(_) => Err(Received::Closed),
             None if kernel.now < deadline => return Err(Step::Wait(WaitReason::Response(request), Some(deadline))),
             None => {
                 kernel.cancel_request(request);
-                Received::TimedOut
+                Err(Received::TimedOut)
             }
         };
         self.state = State::Idle;

@@ -6,7 +6,7 @@
 pub mod allocate;
 mod awk;
 pub mod basics;
-mod connection;
+pub(crate) mod connection;
 pub mod copy_move;
 pub mod crictl;
 pub mod date;

@@ -7,6 +7,11 @@ use super::certificate::Certificate;
 use super::id::SocketId;
 use podlab_engine::SimTime;
 
+/// The [`HttpRequest::method`] of a datagram. The body of the response is the datagram that comes back.
+pub const UDP: &str = "UDP";
+/// The [`HttpRequest::method`] of bytes in no known protocol. The body of the response is all that the server sends.
+pub const RAW_TCP: &str = "TCP";
+
 /// An HTTP request into a sandbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HttpRequest {
@@ -41,9 +46,19 @@ impl HttpRequest {
             tls: None,
         }
     }
-}
 
-impl HttpRequest {
+    /// The value of the first header of this name, in any case.
+    #[must_use]
+    pub fn header(&self, name: &str) -> Option<&str> {
+        find_header(&self.headers, name)
+    }
+
+    /// `TCP` or `UDP`.
+    #[must_use]
+    pub fn transport(&self) -> &'static str {
+        if *self.method == *UDP { "UDP" } else { "TCP" }
+    }
+
     /// Bytes for a server that speaks another protocol.
     #[must_use]
     pub fn with_protocol(port: u16, protocol: &str, bytes: Vec<u8>) -> Self {
@@ -67,6 +82,28 @@ impl HttpResponse {
     pub fn plain(status: u16, headers: Vec<(String, String)>, body: Arc<[u8]>) -> Self {
         Self { status, headers, body, certificate: None }
     }
+
+    /// A response without headers.
+    #[must_use]
+    pub fn text(status: u16, body: impl AsRef<[u8]>) -> Self {
+        Self::plain(status, Vec::new(), body.as_ref().into())
+    }
+
+    #[must_use]
+    pub fn with_header(mut self, name: &str, value: &str) -> Self {
+        self.headers.push((name.to_owned(), value.to_owned()));
+        self
+    }
+
+    /// The value of the first header of this name, in any case.
+    #[must_use]
+    pub fn header(&self, name: &str) -> Option<&str> {
+        find_header(&self.headers, name)
+    }
+}
+
+fn find_header<'a>(headers: &'a [(String, String)], name: &str) -> Option<&'a str> {
+    headers.iter().find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
 }
 
 /// The result of an inbound connection.

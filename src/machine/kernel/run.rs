@@ -23,6 +23,9 @@ impl Kernel<'_> {
     pub fn run(&mut self) {
         while let Some(host) = self.sandbox.ready.pop_front() {
             self.run_one(host);
+            while let Some((socket, request)) = self.sandbox.backlog.pop_front() {
+                self.deliver_request(socket, request);
+            }
         }
     }
 

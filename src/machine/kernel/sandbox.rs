@@ -10,7 +10,7 @@ use super::exec::Session;
 use super::process::{HostPid, PidNamespace, Process};
 use super::sockets::{OpenConnection, PendingRequest};
 use super::terminal::Terminal;
-use crate::cri::{ContainerId, ExecId, OutgoingId, SandboxConfig, SandboxId, SocketId};
+use crate::cri::{Certificate, ContainerId, ExecId, HttpRequest, OutgoingId, SandboxConfig, SandboxId, SocketId};
 use crate::fs::{Directory, File, Node};
 use podlab_engine::{SimTime, VecMap};
 
@@ -36,6 +36,11 @@ pub struct Sandbox {
     pub terminals: VecMap<PipeId, Terminal>,
     /// The listening process of each port.
     pub listeners: VecMap<u16, HostPid>,
+    pub udp_listeners: VecMap<u16, HostPid>,
+    /// The certificate of each port that speaks TLS.
+    pub certificates: VecMap<u16, Arc<Certificate>>,
+    /// Requests that a server sent to itself; it takes them when its step is over.
+    pub backlog: VecDeque<(SocketId, HttpRequest)>,
     /// Ports bound to 127.0.0.1 only.
     pub loopback_ports: Vec<u16>,
     /// Connections under way.
@@ -64,6 +69,9 @@ impl Sandbox {
             pipes: VecMap::new(),
             terminals: VecMap::new(),
             listeners: VecMap::new(),
+            udp_listeners: VecMap::new(),
+            certificates: VecMap::new(),
+            backlog: VecDeque::new(),
             loopback_ports: Vec::new(),
             connections: VecMap::new(),
             pending_requests: VecMap::new(),

@@ -8,10 +8,10 @@ use super::process::{Body, HostPid};
 use super::shared::Timer;
 use crate::cri::{
     Connection, HttpRequest, HttpResponse, MachineEventKind, Outgoing, OutgoingId, OutgoingResult, SocketId,
-    SocketOutcome,
+    SocketOutcome, UDP,
 };
 use crate::fs::Errno;
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime};
 
 /// An inbound connection that awaits its response.
 #[derive(Clone, Debug)]
@@ -55,6 +55,7 @@ impl Kernel<'_> {
     pub fn stop_listening(&mut self, port: u16, cause: CauseId) {
         let id = self.sandbox.id;
         if self.sandbox.listeners.remove(&port).is_some() {
+            self.sandbox.certificates.remove(&port);
             self.sandbox.loopback_ports.retain(|inner| *inner != port);
             if self.shared.host_ports.get(&port).is_some_and(|(owner, _)| *owner == id) {
                 self.shared.host_ports.remove(&port);
@@ -68,6 +69,7 @@ impl Kernel<'_> {
         for port in ports {
             self.stop_listening(*port, cause);
         }
+        self.sandbox.udp_listeners.retain(|_, owner| *owner != host);
         let broken: Vec<SocketId> =
             self.sandbox.connections.iter().filter(|(_, open)| open.server == host).map(|(id, _)| *id).collect();
         for socket in broken {
@@ -87,7 +89,8 @@ impl Kernel<'_> {
         // A listener on 127.0.0.1 accepts only loopback clients.
         let is_loopback_only = self.sandbox.loopback_ports.contains(&request.port);
         let is_reachable = !is_loopback_only || request.from.is_some_and(|ip| ip.is_loopback());
-        let Some(server) = self.sandbox.listeners.get(&request.port).copied().filter(|_| is_reachable) else {
+        let listeners = if *request.method == *UDP { &self.sandbox.udp_listeners } else { &self.sandbox.listeners };
+        let Some(server) = listeners.get(&request.port).copied().filter(|_| is_reachable) else {
             return self.refuse_connection(socket, reply_to, cause);
         };
         let connection = Connection {
@@ -98,7 +101,15 @@ impl Kernel<'_> {
             from: request.from,
         };
         self.sandbox.connections.insert(socket, OpenConnection { connection, server, response: None, cause, reply_to });
+        self.deliver_request(socket, request);
+    }
+
+    pub(super) fn deliver_request(&mut self, socket: SocketId, request: HttpRequest) {
+        let Some(server) = self.sandbox.connections.get(&socket).map(|open| open.server) else { return };
         let Some(process) = self.sandbox.processes.get_mut(&server) else { return };
+        if matches!(process.body, Body::Running) {
+            return self.sandbox.backlog.push_back((socket, request));
+        }
         let mut body = std::mem::replace(&mut process.body, Body::Running);
         let mut is_understood = true;
         let reply = match &mut body {
@@ -106,7 +117,7 @@ impl Kernel<'_> {
                 is_understood = false;
                 None
             }
-            Body::Program(program) => program.serve(server, &request, self),
+            Body::Program(program) => program.serve(server, socket, &request, self),
             Body::Shell(_) | Body::Tool(_) | Body::Running => None,
         };
         if let Some(process) = self.sandbox.processes.get_mut(&server)
@@ -117,10 +128,16 @@ impl Kernel<'_> {
         if !is_understood {
             return self.finish_socket(socket, SocketOutcome::Reset, None);
         }
-        if let Some((response, after)) = reply
-            && let Some(open) = self.sandbox.connections.get_mut(&socket)
-        {
-            open.response = Some(response);
+        if let Some((response, after)) = reply {
+            self.respond(socket, response, after);
+        }
+    }
+
+    /// Schedules the response to a request, unless its client has gone.
+    pub fn respond(&mut self, socket: SocketId, response: HttpResponse, after: SimDuration) {
+        if let Some(open) = self.sandbox.connections.get_mut(&socket) {
+            let certificate = self.sandbox.certificates.get(&open.connection.port).cloned();
+            open.response = Some(HttpResponse { certificate, ..response });
             self.shared.schedule(self.now + after, Timer::Response(self.sandbox.id, socket));
         }
     }
@@ -130,11 +147,7 @@ impl Kernel<'_> {
             Some(request) => self.complete_request(request, OutgoingResult::Refused),
             None => self.emit(
                 cause,
-                MachineEventKind::SocketDone {
-                    socket,
-                    outcome: SocketOutcome::Refused,
-                    took: podlab_engine::SimDuration::ZERO,
-                },
+                MachineEventKind::SocketDone { socket, outcome: SocketOutcome::Refused, took: SimDuration::ZERO },
             ),
         }
     }
@@ -142,7 +155,7 @@ impl Kernel<'_> {
     /// A bare TCP connection, which succeeds if there is a listener.
     pub fn connect(&mut self, socket: SocketId, listens: bool, cause: CauseId) {
         let outcome = if listens { SocketOutcome::Connected } else { SocketOutcome::Refused };
-        self.emit(cause, MachineEventKind::SocketDone { socket, outcome, took: podlab_engine::SimDuration::ZERO });
+        self.emit(cause, MachineEventKind::SocketDone { socket, outcome, took: SimDuration::ZERO });
     }
 
     /// Sends a response once its processing time has elapsed.

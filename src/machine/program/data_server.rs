@@ -1,7 +1,8 @@
 //! Programs backed by a [data server](crate::data), which controls their lifecycle.
 
 use super::Program;
-use crate::cri::{HttpRequest, HttpResponse};
+use crate::cri::{HttpRequest, HttpResponse, RAW_TCP};
+use crate::data::Kept;
 use crate::data::context::ServerContext;
 use crate::kernel::Kernel;
 use crate::kernel::process::{ExitStatus, HostPid, WaitReason};
@@ -15,7 +16,9 @@ impl Program {
     /// If not, the program closes the connection.
     #[must_use]
     pub fn speaks_protocol_of(&self, request: &HttpRequest) -> bool {
-        self.spec.keeps.is_none_or(|kind| *request.method == *kind.protocol())
+        self.spec.keeps.is_none_or(|kind| {
+            *request.method == *kind.protocol() || kind == Kept::Redis && *request.method == *RAW_TCP
+        })
     }
 
     /// Steps the server and accounts for the memory of its data.

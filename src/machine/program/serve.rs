@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use super::template::Scope;
 use super::{Program, write_line};
-use crate::cri::{HttpRequest, HttpResponse};
+use crate::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
 use crate::fs::path;
+use crate::http;
 use crate::image::spec::{ListenSpec, RouteSpec, Template, parse_duration};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
@@ -18,6 +19,7 @@ impl Program {
     pub fn serve(
         &mut self,
         host: HostPid,
+        socket: SocketId,
         request: &HttpRequest,
         kernel: &mut Kernel<'_>,
     ) -> Option<(HttpResponse, SimDuration)> {
@@ -31,6 +33,10 @@ impl Program {
         self.requests += weight;
         self.in_flight += 1;
         self.cpu_spent += spec.cpu.per_request.0 * weight;
+        if *request.method == *RAW_TCP {
+            let is_web = !listen.routes.is_empty() || listen.document_root.is_some() || listen.admission.is_some();
+            return Some((if is_web { http::bad_request() } else { HttpResponse::text(200, "") }, FILE_LATENCY));
+        }
         let scope = Scope::for_process(host, kernel).with_request(request, self.requests);
         let path = request.path.split('?').next().unwrap_or_default();
         let matches = |route: &&RouteSpec| {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::cri::HttpRequest;
+use crate::http::url_decode;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 
@@ -51,8 +52,10 @@ impl Scope {
             ("body", String::from_utf8_lossy(&request.body).into_owned()),
         ]);
         let pairs = query.split('&').filter(|pair| !pair.is_empty());
-        self.query =
-            pairs.map(|pair| pair.split_once('=').unwrap_or((pair, ""))).map(|(k, v)| (k.into(), v.into())).collect();
+        self.query = pairs
+            .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
+            .map(|(k, v)| (k.into(), url_decode(v)))
+            .collect();
         self
     }
 

@@ -22,7 +22,7 @@ use self::top::Top;
 use self::xargs::Xargs;
 use super::awk::Awk;
 use super::etcdctl::Etcdctl;
-use super::net::NetTool;
+use super::net::{NetTool, Netcat};
 use super::psql::Psql;
 use super::redis_cli::RedisCli;
 use super::text_tools::TextTool;
@@ -45,6 +45,7 @@ pub(super) enum Job {
     Follow(Follow),
     Getent(Getent),
     Net(NetTool),
+    Netcat(Netcat),
     Ping(Ping),
     Psql(Box<Psql>),
     RedisCli(Box<RedisCli>),
@@ -69,6 +70,7 @@ impl Job {
             }
             "find" => Find::new(context).map(Self::Find),
             "getent" => Getent::new(context).map(Self::Getent),
+            "nc" => Netcat::new(context).map(Self::Netcat),
             "ping" => Ping::new(context).map(Self::Ping),
             "psql" => Ok(Psql::new(context).map_or_else(Self::Message, |psql| Self::Psql(Box::new(psql)))),
             "redis-cli" => Ok(RedisCli::new(context).map_or_else(Self::Message, |cli| Self::RedisCli(Box::new(cli)))),
@@ -79,7 +81,7 @@ impl Job {
             "timeout" => Timeout::new(context).map(Self::Timeout),
             "top" => Top::new(context).map(Self::Top),
             "xargs" => Xargs::new(context).map(Self::Xargs),
-            "wget" | "curl" | "nslookup" | "dig" | "host" | "nc" | "conntrack" | "dmesg" => {
+            "wget" | "curl" | "nslookup" | "dig" | "host" | "conntrack" | "dmesg" => {
                 NetTool::new(context.argv, context.flavour, context.host, context.kernel).map(Self::Net)
             }
             _ => return None,
@@ -95,6 +97,7 @@ impl Job {
             Self::Follow(follow) => follow.step(host, kernel, out),
             Self::Getent(getent) => getent.step(host, kernel, out),
             Self::Net(net) => net.step(host, kernel, out),
+            Self::Netcat(netcat) => netcat.step(host, kernel, out),
             Self::Ping(ping) => ping.step(host, kernel, out),
             Self::Psql(psql) => psql.step(host, kernel, out),
             Self::RedisCli(cli) => cli.step(host, kernel, out),

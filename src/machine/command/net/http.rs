@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::{NetTool, Tool, print_error};
 use crate::cri::HttpResponse;
 use crate::fs::path;
+use crate::http::{format_head, reason_phrase};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use podlab_engine::SimTime;
@@ -63,13 +64,7 @@ impl NetTool {
         }
         let mut body = Vec::new();
         if *with_headers {
-            body.extend_from_slice(
-                format!("HTTP/1.1 {} {}\r\n", response.status, reason_phrase(response.status)).as_bytes(),
-            );
-            for (name, value) in &response.headers {
-                body.extend_from_slice(format!("{name}: {value}\r\n").as_bytes());
-            }
-            body.extend_from_slice(format!("Content-Length: {}\r\n\r\n", response.body.len()).as_bytes());
+            body.extend_from_slice(format_head(response).as_bytes());
         }
         if &*self.request.method != "HEAD" {
             body.extend_from_slice(&response.body);
@@ -112,23 +107,4 @@ fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Res
     }
     let written = view.truncate(&full).and_then(|()| view.write(&full, None, bytes));
     written.map(|_| 0).map_err(|error| format!("can't open '{file}': {error}"))
-}
-
-fn reason_phrase(status: u16) -> &'static str {
-    match status {
-        200 => "OK",
-        201 => "Created",
-        204 => "No Content",
-        301 => "Moved Permanently",
-        302 => "Found",
-        400 => "Bad Request",
-        401 => "Unauthorized",
-        403 => "Forbidden",
-        404 => "Not Found",
-        500 => "Internal Server Error",
-        502 => "Bad Gateway",
-        503 => "Service Unavailable",
-        504 => "Gateway Timeout",
-        _ => "",
-    }
 }

@@ -6,11 +6,13 @@
 mod conntrack;
 mod http;
 mod lookup;
+mod netcat;
 mod options;
 mod tls;
 
 use std::net::{IpAddr, SocketAddr};
 
+pub(super) use self::netcat::Netcat;
 use self::options::Options;
 use super::CommandError;
 use super::resolve::{Resolution, Resolver, resolve_locally};
@@ -59,9 +61,7 @@ enum Tool {
         /// `--cacert`. No CA that ships with an image has signed anything in the simulation.
         ca_file: Option<String>,
     },
-    Nc {
-        is_verbose: bool,
-    },
+
     Nslookup(Flavour, IpAddr),
     Host(IpAddr),
     Conntrack(conntrack::Report),
@@ -73,13 +73,13 @@ enum Tool {
 }
 
 impl Tool {
-    /// `wget`, `curl` or `nc`, with its output options.
-    fn from_options(tool_name: &str, options: &Options) -> Result<Self, CommandError> {
-        Ok(match tool_name {
+    /// `wget` or `curl`, with its output options.
+    fn from_options(tool_name: &str, options: &Options) -> Self {
+        match tool_name {
             "wget" => {
                 Self::Wget { is_quiet: options.has('q') || options.has_long("--spider"), output: options.value("-O") }
             }
-            "curl" => Self::Curl {
+            _ => Self::Curl {
                 shows_errors: options.has('S') || !options.has('s'),
                 fails_on_http_error: options.has('f'),
                 with_headers: options.has('i') || options.has('I'),
@@ -88,9 +88,7 @@ impl Tool {
                 is_insecure: options.has('k'),
                 ca_file: options.value("--cacert"),
             },
-            _ if options.has('l') => return Err((1, "podlab does not model nc -l".to_owned())),
-            _ => Self::Nc { is_verbose: options.has('v') },
-        })
+        }
     }
 }
 
@@ -140,19 +138,9 @@ impl NetTool {
             return Self::conntrack(&tool_name, &options, host, kernel);
         }
         let target = options.operands.first().cloned().ok_or((1, "missing URL".to_owned()))?;
-        let (name, port, request_path, is_secure) = if tool_name == "nc" {
-            let port = options
-                .operands
-                .get(1)
-                .and_then(|port| port.parse().ok())
-                .ok_or((1, "no port specified".to_owned()))?;
-            (target, port, "/".to_owned(), false)
-        } else {
-            split_url(&target)?
-        };
-        let tool = Tool::from_options(&tool_name, &options)?;
-        // `-w` is a timeout for nc, but a format for curl.
-        let timeout_options = ["-m", "-T", "-w", "--connect-timeout"].iter();
+        let (name, port, request_path, is_secure) = split_url(&target)?;
+        let tool = Tool::from_options(&tool_name, &options);
+        let timeout_options = ["-m", "-T", "--connect-timeout"].iter();
         let timeout = timeout_options.filter_map(|name| options.value(name)).find_map(|text| parse_duration(&text));
         let request = build_request(&options, &name, port, &request_path, is_secure);
         let given = options.all_values("--resolve").iter().find_map(|line| {
@@ -220,10 +208,7 @@ impl NetTool {
                     let to = SocketAddr::new(*address, self.port);
                     self.address = Some(*address);
                     self.print_connecting(to, out);
-                    let what = match self.tool {
-                        Tool::Nc { .. } => Outgoing::Tcp { to },
-                        _ => Outgoing::Http { to, request: self.request.clone() },
-                    };
+                    let what = Outgoing::Http { to, request: self.request.clone() };
                     self.stage = Stage::AwaitingResponse(kernel.send_request(host, what), to);
                 }
                 Stage::AwaitingResponse(request, to) => {
@@ -255,12 +240,8 @@ impl NetTool {
                 }
                 6
             }
-            Tool::Wget { .. } => {
-                print_error(out, &format!("wget: bad address '{}'\n", with_port(&self.name, self.port)));
-                1
-            }
             _ => {
-                print_error(out, &format!("nc: bad address '{}'\n", self.name));
+                print_error(out, &format!("wget: bad address '{}'\n", with_port(&self.name, self.port)));
                 1
             }
         }
@@ -278,20 +259,11 @@ impl NetTool {
                 }
                 28
             }
-            Tool::Wget { .. } => {
+            _ => {
                 print_error(out, "wget: download timed out\n");
                 1
             }
-            _ => {
-                print_error(out, &format!("nc: {}: Connection timed out\n", self.peer_label()));
-                1
-            }
         }
-    }
-
-    fn peer_label(&self) -> String {
-        let address = self.address.map_or_else(|| self.name.clone(), |address| address.to_string());
-        format!("{} ({address}:{})", self.name, self.port)
     }
 
     fn finish(
@@ -315,12 +287,7 @@ impl NetTool {
         match (result, &self.tool) {
             (OutgoingResult::Http(response), Tool::Wget { .. }) => self.finish_wget(&response, host, kernel, out),
             (OutgoingResult::Http(response), _) => self.finish_curl(&response, host, kernel, out),
-            (OutgoingResult::Connected, Tool::Nc { is_verbose }) => {
-                if *is_verbose {
-                    print_error(out, &format!("{} open\n", self.peer_label()));
-                }
-                0
-            }
+
             (OutgoingResult::Conntrack(table), Tool::Conntrack(report)) => {
                 print(out, &conntrack::format_report(&table, *report));
                 0
@@ -347,12 +314,9 @@ impl NetTool {
                 }
                 7
             }
-            (failure, tool) => {
+            (failure, _) => {
                 let why = if failure == OutgoingResult::NoRoute { "No route to host" } else { "Connection refused" };
-                let text = match tool {
-                    Tool::Wget { .. } => format!("wget: can't connect to remote host ({}): {why}\n", to.ip()),
-                    _ => format!("nc: {}: {why}\n", self.peer_label()),
-                };
+                let text = format!("wget: can't connect to remote host ({}): {why}\n", to.ip());
                 print_error(out, &text);
                 1
             }

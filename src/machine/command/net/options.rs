@@ -6,7 +6,7 @@ fn options_with_value(tool: &str) -> &'static [&'static str] {
         "curl" => {
             &["-o", "-m", "--connect-timeout", "-w", "-X", "-d", "-H", "-A", "-u", "--retry", "--cacert", "--resolve"]
         }
-        "nc" => &["-w", "-p", "-i"],
+        "nc" => &["-w", "-p", "-i", "-q", "-s"],
         "dig" => &["-x", "-t", "-p", "-b"],
         _ => &[],
     }

@@ -9,6 +9,7 @@ use serde_json::{Value as Json, json};
 use super::evaluate::Value;
 use super::monitor::Monitor;
 use super::series::{Labels, NAME};
+use crate::http::url_decode;
 use podlab_engine::SimTime;
 use podlab_model::time;
 
@@ -120,21 +121,4 @@ fn result_json(value: &Value, now: SimTime) -> Json {
             json!({"resultType": "vector", "result": all.iter().map(one).collect::<Vec<_>>()})
         }
     }
-}
-
-fn url_decode(text: &str) -> String {
-    let mut bytes = Vec::new();
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        bytes.push(match byte {
-            b'+' => b' ',
-            b'%' => {
-                let digits: Vec<u8> = rest.by_ref().take(2).collect();
-                let digits = String::from_utf8_lossy(&digits).into_owned();
-                u8::from_str_radix(&digits, 16).unwrap_or(b'%')
-            }
-            other => other,
-        });
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }

@@ -1,0 +1,92 @@
+//! HTTP/1.1 as text, for clients and servers in containers: request lines, status lines and query strings.
+
+use crate::cri::{HttpRequest, HttpResponse};
+
+/// `None` unless the bytes begin with a request line.
+pub(crate) fn parse_request(port: u16, bytes: &[u8]) -> Option<HttpRequest> {
+    let text = std::str::from_utf8(bytes).ok()?;
+    let (head, body) = text.split_once("\r\n\r\n").or_else(|| text.split_once("\n\n")).unwrap_or((text, ""));
+    let mut lines = head.lines();
+    let [method, path, "HTTP/1.0" | "HTTP/1.1"] = lines.next()?.split(' ').collect::<Vec<_>>()[..] else { return None };
+    let headers = lines.filter_map(parse_header).collect();
+    Some(HttpRequest { method: method.into(), headers, body: body.into(), ..HttpRequest::get(port, path) })
+}
+
+pub(crate) fn parse_header(line: &str) -> Option<(String, String)> {
+    line.split_once(':').map(|(name, value)| (name.to_owned(), value.trim().to_owned()))
+}
+
+/// The status line, the headers and the empty line after them.
+pub(crate) fn format_head(response: &HttpResponse) -> String {
+    let headers: String = response.headers.iter().map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+    let (status, length) = (response.status, response.body.len());
+    format!("HTTP/1.1 {status} {}\r\n{headers}Content-Length: {length}\r\n\r\n", reason_phrase(status))
+}
+
+/// The reply to bytes that are not HTTP. Source: Go, `net/http/server.go`.
+pub(crate) fn bad_request() -> HttpResponse {
+    HttpResponse::text(
+        400,
+        "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request",
+    )
+}
+
+/// Path and query.
+pub(crate) fn split_target(target: &str) -> (&str, &str) {
+    target.split_once('?').unwrap_or((target, ""))
+}
+
+/// A decoded parameter of the query or of a posted form; empty if there is none.
+pub(crate) fn parameter(request: &HttpRequest, name: &str) -> String {
+    let form = std::str::from_utf8(&request.body).unwrap_or_default();
+    let mut pairs = form.split('&').chain(split_target(&request.path).1.split('&'));
+    pairs.find_map(|pair| pair.strip_prefix(name)?.strip_prefix('=')).map(url_decode).unwrap_or_default()
+}
+
+/// In a path, unlike in a query, `+` is no space.
+pub(crate) fn decode_path(path: &str) -> String {
+    url_decode(&path.replace('+', "%2B"))
+}
+
+pub(crate) fn url_decode(text: &str) -> String {
+    let mut bytes = Vec::new();
+    let mut rest = text.bytes();
+    while let Some(byte) = rest.next() {
+        bytes.push(match byte {
+            b'+' => b' ',
+            b'%' => {
+                let digits: Vec<u8> = rest.by_ref().take(2).collect();
+                let digits = String::from_utf8_lossy(&digits).into_owned();
+                u8::from_str_radix(&digits, 16).unwrap_or(b'%')
+            }
+            other => other,
+        });
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+pub(crate) fn reason_phrase(status: u16) -> &'static str {
+    match status {
+        200 => "OK",
+        201 => "Created",
+        204 => "No Content",
+        301 => "Moved Permanently",
+        302 => "Found",
+        303 => "See Other",
+        307 => "Temporary Redirect",
+        308 => "Permanent Redirect",
+        400 => "Bad Request",
+        401 => "Unauthorized",
+        403 => "Forbidden",
+        404 => "Not Found",
+        405 => "Method Not Allowed",
+        412 => "Precondition Failed",
+        417 => "Expectation Failed",
+        429 => "Too Many Requests",
+        500 => "Internal Server Error",
+        502 => "Bad Gateway",
+        503 => "Service Unavailable",
+        504 => "Gateway Timeout",
+        _ => "",
+    }
+}
