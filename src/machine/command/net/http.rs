@@ -2,15 +2,74 @@
 
 use std::sync::Arc;
 
-use super::{NetTool, Tool, print_error};
+use super::{NetTool, Stage, Tool, print, print_error, split_url};
+use crate::command::resolve::{Resolver, resolve_locally};
 use crate::cri::HttpResponse;
 use crate::fs::path;
-use crate::http::{format_head, reason_phrase};
+use crate::http::{format_head, reason_phrase, split_target};
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
 use podlab_engine::SimTime;
 
 impl NetTool {
+    pub(super) fn is_redirected(&self, response: &HttpResponse) -> bool {
+        self.redirects_left.is_some()
+            && matches!(response.status, 301..=303 | 307 | 308)
+            && response.header("location").is_some()
+    }
+
+    /// Prepares the next request, or returns the exit code.
+    pub(super) fn follow_redirect(
+        &mut self,
+        response: &HttpResponse,
+        host: HostPid,
+        kernel: &mut Kernel<'_>,
+        out: &mut [Vec<u8>; 2],
+    ) -> Option<i32> {
+        if let Some(code) = self.verify_tls(Some(response), host, kernel, out) {
+            return Some(code);
+        }
+        if let Tool::Curl { with_headers: true, .. } = self.tool {
+            print(out, &format_head(response));
+        }
+        self.redirects_left = self.redirects_left.and_then(|left| left.checked_sub(1));
+        if self.redirects_left.is_none() {
+            let Tool::Curl { shows_errors, .. } = self.tool else {
+                print_error(out, "wget: too many redirections\n");
+                return Some(1);
+            };
+            if shows_errors {
+                print_error(out, "curl: (47) Maximum (50) redirects followed\n");
+            }
+            return Some(47);
+        }
+        let location = response.header("location").unwrap_or_default();
+        let request = &mut self.request;
+        if location.starts_with("http://") || location.starts_with("https://") {
+            let Ok((name, port, path, is_secure)) = split_url(location) else {
+                return Some(self.report_unknown_host(out));
+            };
+            request.headers.retain(|(header, _)| !header.eq_ignore_ascii_case("host"));
+            request.headers.push(("Host".into(), name.clone()));
+            (request.path, request.tls) = (path.into(), is_secure.then(|| name.as_str().into()));
+            self.address = self.address.filter(|_| self.name == name);
+            (self.name, self.port) = (name, port);
+        } else if location.starts_with('/') {
+            request.path = location.into();
+        } else {
+            let folder = split_target(&request.path).0.rsplit_once('/').map_or("", |(folder, _)| folder);
+            request.path = format!("{folder}/{location}").into();
+        }
+        if response.status < 307 && *request.method == *"POST" {
+            (request.method, request.body) = ("GET".into(), Vec::new());
+        }
+        self.stage = match self.address.or_else(|| resolve_locally(&self.name, kernel)) {
+            Some(address) => Stage::Resolved(address),
+            None => Stage::Resolving(Resolver::new(&self.name, host, kernel)),
+        };
+        None
+    }
+
     pub(super) fn finish_wget(
         &self,
         response: &HttpResponse,
@@ -18,11 +77,20 @@ impl NetTool {
         kernel: &mut Kernel<'_>,
         out: &mut [Vec<u8>; 2],
     ) -> i32 {
-        let Tool::Wget { is_quiet, output } = &self.tool else { return 1 };
+        let Tool::Wget { is_quiet, only_checks, shows_headers, output } = &self.tool else { return 1 };
+        if *shows_headers {
+            format_head(response).lines().for_each(|line| print_error(out, &format!("  {line}\n")));
+        }
         if response.status >= 300 {
             let phrase = reason_phrase(response.status);
             print_error(out, &format!("wget: server returned error: HTTP/1.1 {} {phrase}\n", response.status));
             return 1;
+        }
+        if *only_checks {
+            if !is_quiet {
+                print_error(out, "remote file exists\n");
+            }
+            return 0;
         }
         if output.as_deref() == Some("-") {
             if !is_quiet {

@@ -1,7 +1,7 @@
 //! Network tools: `wget`, `curl`, `nslookup`, `dig`, `host`, `nc`, `conntrack`, `dmesg`. Messages are from recordings of the
 //! real tools.
 //!
-//! **Not modelled.** Redirects, progress meters, `nc -l`.
+//! **Not modelled.** Progress meters.
 
 mod conntrack;
 mod http;
@@ -18,6 +18,7 @@ use super::CommandError;
 use super::resolve::{Resolution, Resolver, resolve_locally};
 use crate::cri::{HttpRequest, Outgoing, OutgoingId, OutgoingResult, RecordType, resolved_address};
 use crate::fs::path;
+use crate::http::parse_header;
 use crate::image::executable::Flavour;
 use crate::image::spec::parse_duration;
 use crate::kernel::Kernel;
@@ -27,6 +28,11 @@ use podlab_engine::{SimDuration, SimTime};
 
 /// How long Linux tries to connect before it gives up (six SYNs, tcp_syn_retries).
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(127);
+
+/// Source: busybox, `networking/wget.c`, `redir_limit`.
+const WGET_REDIRECTS: u8 = 15;
+/// The default of curl's `--max-redirs`.
+const CURL_REDIRECTS: u8 = 50;
 
 /// A running network tool.
 #[derive(Clone, Debug)]
@@ -42,12 +48,18 @@ pub struct NetTool {
     resolved_at: SimTime,
     /// The HTTP status; 0 until there is a response.
     status: u16,
+    /// `None` if redirects are not followed.
+    redirects_left: Option<u8>,
 }
 
 #[derive(Clone, Debug)]
 enum Tool {
     Wget {
         is_quiet: bool,
+        /// `--spider`: nothing is saved.
+        only_checks: bool,
+        /// `-S`
+        shows_headers: bool,
         output: Option<String>,
     },
     Curl {
@@ -76,9 +88,12 @@ impl Tool {
     /// `wget` or `curl`, with its output options.
     fn from_options(tool_name: &str, options: &Options) -> Self {
         match tool_name {
-            "wget" => {
-                Self::Wget { is_quiet: options.has('q') || options.has_long("--spider"), output: options.value("-O") }
-            }
+            "wget" => Self::Wget {
+                is_quiet: options.has('q'),
+                only_checks: options.has_long("--spider"),
+                shows_headers: options.has('S'),
+                output: options.value("-O"),
+            },
             _ => Self::Curl {
                 shows_errors: options.has('S') || !options.has('s'),
                 fails_on_http_error: options.has('f'),
@@ -94,17 +109,16 @@ impl Tool {
 
 fn build_request(options: &Options, name: &str, port: u16, path: &str, is_secure: bool) -> HttpRequest {
     let mut request = HttpRequest::get(port, path);
-    let data = options.value("-d");
+    let data = options.value("-d").or(options.value("--post-data"));
     request.method = match options.value("-X") {
         Some(method) => method.as_str().into(),
         None if options.has('I') => "HEAD".into(),
         None if data.is_some() => "POST".into(),
         None => "GET".into(),
     };
-    request.body = data.or(options.value("--post-data")).unwrap_or_default().into_bytes();
+    request.body = data.unwrap_or_default().into_bytes();
     let headers = [options.all_values("-H"), options.all_values("--header")].concat();
-    let headers = headers.iter().filter_map(|line| line.split_once(": "));
-    request.headers = headers.map(|(name, value)| (name.into(), value.into())).collect();
+    request.headers = headers.iter().filter_map(|line| parse_header(line)).collect();
     if !request.headers.iter().any(|(name, _)| name.eq_ignore_ascii_case("host")) {
         request.headers.push(("Host".into(), name.into()));
     }
@@ -152,7 +166,9 @@ impl NetTool {
             None => Stage::Resolving(Resolver::new(&name, host, kernel)),
         };
         let started = Self::with_stage(tool, name, request, stage, kernel.now);
-        Ok(Self { timeout: timeout.unwrap_or(CONNECT_TIMEOUT), ..started })
+        let redirects_left =
+            if tool_name == "wget" { Some(WGET_REDIRECTS) } else { options.has('L').then_some(CURL_REDIRECTS) };
+        Ok(Self { redirects_left, timeout: timeout.unwrap_or(CONNECT_TIMEOUT), ..started })
     }
 
     fn with_stage(tool: Tool, name: String, request: HttpRequest, stage: Stage, now: SimTime) -> Self {
@@ -167,6 +183,7 @@ impl NetTool {
             address: None,
             resolved_at: now,
             status: 0,
+            redirects_left: None,
         }
     }
 
@@ -214,6 +231,11 @@ impl NetTool {
                 Stage::AwaitingResponse(request, to) => {
                     let (request, to) = (*request, *to);
                     match kernel.take_response(request) {
+                        Some(OutgoingResult::Http(response)) if self.is_redirected(&response) => {
+                            if let Some(code) = self.follow_redirect(&response, host, kernel, out) {
+                                return Ok(code);
+                            }
+                        }
                         Some(result) => return Ok(self.finish(result, to, host, kernel, out)),
                         None if kernel.now >= deadline => {
                             kernel.cancel_request(request);
@@ -338,15 +360,16 @@ fn with_port(name: &str, port: u16) -> String {
 }
 
 /// Returns host, port, path, and whether the scheme is `https`.
-fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError> {
+pub(crate) fn split_url(url: &str) -> Result<(String, u16, String, bool), CommandError> {
     let (rest, is_secure) = match url.strip_prefix("https://") {
         Some(rest) => (rest, true),
         None => (url.strip_prefix("http://").unwrap_or(url), false),
     };
-    let (place, path) = rest.find('/').map_or((rest, "/"), |at| (&rest[..at], &rest[at..]));
+    let (place, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
+    let path = if path.starts_with('/') { path.to_owned() } else { format!("/{path}") };
     let (name, port) = match place.rsplit_once(':') {
         Some((name, port)) => (name, port.parse().map_err(|_| (1, format!("bad port '{port}'")))?),
         None => (place, if is_secure { 443 } else { 80 }),
     };
-    Ok((name.to_owned(), port, path.to_owned(), is_secure))
+    Ok((name.to_owned(), port, path, is_secure))
 }

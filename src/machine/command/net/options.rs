@@ -2,10 +2,22 @@
 
 fn options_with_value(tool: &str) -> &'static [&'static str] {
     match tool {
-        "wget" => &["-O", "-T", "--post-data", "--header"],
-        "curl" => {
-            &["-o", "-m", "--connect-timeout", "-w", "-X", "-d", "-H", "-A", "-u", "--retry", "--cacert", "--resolve"]
-        }
+        "wget" => &["-O", "-T", "-t", "-U", "--tries", "--post-data", "--header"],
+        "curl" => &[
+            "-o",
+            "-m",
+            "--connect-timeout",
+            "-w",
+            "-X",
+            "-d",
+            "-H",
+            "-A",
+            "-u",
+            "--retry",
+            "--cacert",
+            "--resolve",
+            "--interface",
+        ],
         "nc" => &["-w", "-p", "-i", "-q", "-s"],
         "dig" => &["-x", "-t", "-p", "-b"],
         _ => &[],
@@ -16,6 +28,8 @@ fn short_option(tool: &str, long: &str) -> Option<char> {
     Some(match (tool, long) {
         ("curl", "--silent") => 's',
         ("curl", "--show-error") => 'S',
+        ("curl", "--location") => 'L',
+        ("wget", "--server-response") => 'S',
         ("curl", "--fail") => 'f',
         ("curl", "--include") => 'i',
         ("curl", "--head") => 'I',
