@@ -25,6 +25,7 @@
   about: The busybox of the pages about probes and ConfigMaps.
   tags: ["1.24", "1.27", "1.27.2", latest]
   aliases: [k8s.gcr.io/busybox, gcr.io/google-containers/busybox]
+  busyboxVersion: "1.27"
   size: 720000
   cmd: [sh]
   shell: ash

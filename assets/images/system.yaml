@@ -20,6 +20,7 @@
   tags: ["1.28", "1.31", "1.34", "1.35", "1.36", "1.36.1", "1.37", "1", musl, glibc, uclibc, stable, latest]
   versions: ["1.21-37.0-4"]
   variants: [musl, glibc, uclibc]
+  busyboxVersion: "${tag}"
   size: 2156519
   cmd: [sh]
   shell: ash

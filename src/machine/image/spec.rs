@@ -67,6 +67,9 @@ pub struct ImageSpec {
     pub bash: bool,
     /// The flavour of the Unix tools in `/bin`; none when absent.
     pub tools: Option<Flavour>,
+    /// The version of busybox, or `${tag}`; a recent one when absent. Before 1.29 `nslookup` asks the C library.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub busybox_version: String,
     /// Tools beyond the usual set, or the only ones when `tools` is absent: `curl`, `nslookup`, `/usr/local/bin/redis-cli`.
     pub extra_tools: Vec<String>,
     /// Files by path.

@@ -3,11 +3,13 @@
 use std::net::{IpAddr, Ipv4Addr};
 
 use super::options::Options;
-use super::{CommandError, NetTool, Stage, Tool, print};
+use super::{CommandError, NetTool, Stage, Tool, print, print_error};
 use crate::command::resolve::{Resolution, Resolver};
 use crate::cri::{DnsData, DnsRecord, HttpRequest, RecordType};
 use crate::image::executable::Flavour;
+use crate::image::tags::version_of;
 use crate::kernel::Kernel;
+use crate::kernel::process::HostPid;
 
 struct DnsQuery {
     name: String,
@@ -26,7 +28,8 @@ impl DnsQuery {
                 continue;
             }
             match arg.as_str() {
-                "A" | "a" | "+short" | "+search" => {}
+                "A" | "a" | "CNAME" | "cname" | "IN" => {}
+                option if option.starts_with('+') => {}
                 "SRV" | "srv" => record = RecordType::Srv,
                 "AAAA" | "aaaa" => record = RecordType::Aaaa,
                 "PTR" | "ptr" => record = RecordType::Ptr,
@@ -54,20 +57,38 @@ impl NetTool {
         tool_name: &str,
         options: &Options,
         flavour: Flavour,
+        host: HostPid,
         kernel: &Kernel<'_>,
     ) -> Result<Self, CommandError> {
         let dns = &kernel.sandbox.config.dns;
         let DnsQuery { name, record, server } = DnsQuery::parse(tool_name, options, dns.nameservers.first().copied())?;
         let display_server = server.unwrap_or(IpAddr::from([127, 0, 0, 1]));
-        let is_short = options.operands.iter().any(|arg| arg == "+short");
+        let has = |word: &str| options.operands.iter().any(|arg| arg.eq_ignore_ascii_case(word));
         let plain = name.trim_end_matches('.').to_owned();
-        // busybox asks for the name as it is; bind's nslookup goes through the search list, dig only with +search.
-        let searches = tool_name != "dig" && flavour == Flavour::Gnu;
-        let few_dots = plain.matches('.').count() < 5 && !name.ends_with('.');
-        let listed = dns.searches.iter().filter(|_| searches && few_dots).map(|domain| format!("{plain}.{domain}"));
-        let candidates: Vec<String> = listed.chain([plain.clone()]).collect();
+        let uses_libc = flavour == Flavour::Busybox && is_old_busybox(host, kernel);
+        let searches = match (tool_name, flavour) {
+            ("dig", _) => has("+search"),
+            (_, Flavour::Gnu) => true,
+            // Source: busybox, `networking/nslookup.c`, `add_query_with_search`.
+            (_, Flavour::Busybox) => uses_libc || !name.contains('.'),
+        };
+        let candidates = if searches { dns.search_names(&name) } else { vec![plain.clone()] };
         let tool = match tool_name {
-            "dig" => Tool::Dig { is_short, record, server: display_server },
+            "dig" => Tool::Dig {
+                is_short: has("+short"),
+                record,
+                only_answers: has("+noall"),
+                only_aliases: has("cname"),
+                server: display_server,
+            },
+            _ if uses_libc => {
+                let services = dns.searches.iter().find(|domain| domain.starts_with("svc."));
+                let services = services.filter(|_| server.as_ref() == dns.nameservers.first());
+                Tool::LibcNslookup(
+                    display_server,
+                    services.map(|domain| format!(" kube-dns.kube-system.{domain}")).unwrap_or_default(),
+                )
+            }
             "host" => Tool::Host(display_server),
             _ => Tool::Nslookup(flavour, display_server),
         };
@@ -79,7 +100,10 @@ impl NetTool {
     }
 
     pub(super) fn print_records(&self, resolution: &Resolution, out: &mut [Vec<u8>; 2]) -> i32 {
-        if let Tool::Dig { is_short, record, server } = self.tool {
+        if let Tool::LibcNslookup(server, server_name) = &self.tool {
+            return self.print_libc_nslookup(resolution, *server, server_name, out);
+        }
+        if let Tool::Dig { is_short, record, server, .. } = self.tool {
             if let Some(lines) = no_server_message(resolution, server) {
                 print(out, &lines);
                 return 9;
@@ -137,6 +161,36 @@ impl NetTool {
         }
     }
 
+    /// Source of messages: busybox 1.28, `networking/nslookup.c`. The name after an address is the one that was found; the real tool
+    /// looks the address up again.
+    fn print_libc_nslookup(
+        &self,
+        resolution: &Resolution,
+        server: IpAddr,
+        server_name: &str,
+        out: &mut [Vec<u8>; 2],
+    ) -> i32 {
+        let server_name = if no_server_message(resolution, server).is_some() { "" } else { server_name };
+        print(out, &format!("Server:    {server}\nAddress 1: {server}{server_name}\n\n"));
+        let reversed =
+            self.name.strip_suffix(".in-addr.arpa").map(|octets| octets.rsplit('.').collect::<Vec<_>>().join("."));
+        let asked = reversed.as_ref().unwrap_or(&self.name);
+        let Resolution::Records(_, records) = resolution else {
+            print_error(out, &format!("nslookup: can't resolve '{asked}'\n"));
+            return 1;
+        };
+        print(out, &format!("Name:      {asked}\n"));
+        let lines = records.iter().filter_map(|record| match &record.data {
+            DnsData::Address(address) => Some(format!("{address} {}", record.name)),
+            DnsData::Pointer(name) => Some(format!("{asked} {name}")),
+            _ => None,
+        });
+        for (line, number) in lines.zip(1..) {
+            print(out, &format!("Address {number}: {line}\n"));
+        }
+        0
+    }
+
     /// Source of messages: BIND 9.18, `host.c`.
     fn print_host(&self, resolution: &Resolution, server: IpAddr, out: &mut [Vec<u8>; 2]) -> i32 {
         if let Some(lines) = no_server_message(resolution, server) {
@@ -172,6 +226,9 @@ impl NetTool {
             Resolution::NotFound(records) => records,
             _ => &[],
         };
+        let only_aliases = matches!(self.tool, Tool::Dig { only_aliases: true, .. });
+        let records: Vec<_> =
+            records.iter().filter(|record| !only_aliases || matches!(record.data, DnsData::Alias(_))).collect();
         let data = |record: &DnsRecord| match &record.data {
             DnsData::Address(address) => ("A", address.to_string()),
             DnsData::Alias(target) => ("CNAME", format!("{target}.")),
@@ -184,12 +241,21 @@ impl NetTool {
             records.iter().for_each(|record| print(out, &format!("{}\n", data(record).1)));
             return 0;
         }
+        let line = |record: &&DnsRecord| {
+            let (kind, text) = data(record);
+            format!("{}. 5 IN\t{kind}\t{text}\n", record.name)
+        };
+        let answers: String = records.iter().map(line).collect();
+        if matches!(self.tool, Tool::Dig { only_answers: true, .. }) {
+            print(out, &answers);
+            return 0;
+        }
         let status = match resolution {
             Resolution::Records(..) => "NOERROR",
             Resolution::ServerFailure => "SERVFAIL",
             _ => "NXDOMAIN",
         };
-        let kind = record.as_str();
+        let kind = if only_aliases { "CNAME" } else { record.as_str() };
         print(
             out,
             &format!(
@@ -199,10 +265,7 @@ impl NetTool {
         );
         if !records.is_empty() {
             print(out, ";; ANSWER SECTION:\n");
-            records.iter().for_each(|record| {
-                let (kind, text) = data(record);
-                print(out, &format!("{}. 5 IN\t{kind}\t{text}\n", record.name));
-            });
+            print(out, &answers);
         }
         0
     }
@@ -217,4 +280,18 @@ fn no_server_message(resolution: &Resolution, server: IpAddr) -> Option<String> 
     };
     let line = format!(";; communications error to {server}#53: {why}\n");
     Some(format!("{};; no servers could be reached\n", line.repeat(3)))
+}
+
+/// busybox has had a resolver of its own since 1.29.
+fn is_old_busybox(host: HostPid, kernel: &Kernel<'_>) -> bool {
+    let container =
+        kernel.sandbox.processes.get(&host).and_then(|process| kernel.sandbox.containers.get(&process.container?));
+    container.is_some_and(|container| {
+        let version = container
+            .image
+            .spec
+            .busybox_version
+            .replace("${tag}", version_of(container.image.reference.tag.as_deref().unwrap_or_default()));
+        version.split('.').nth(1).and_then(|minor| minor.parse::<u32>().ok()).is_some_and(|minor| minor < 29)
+    })
 }

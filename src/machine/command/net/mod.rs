@@ -75,11 +75,17 @@ enum Tool {
     },
 
     Nslookup(Flavour, IpAddr),
+    /// busybox before 1.29, which asks the C library: the server and its name.
+    LibcNslookup(IpAddr, String),
     Host(IpAddr),
     Conntrack(conntrack::Report),
     Dig {
         is_short: bool,
         record: RecordType,
+        /// `+noall`
+        only_answers: bool,
+        /// The query is for CNAME records, which come with the answer for A.
+        only_aliases: bool,
         server: IpAddr,
     },
 }
@@ -146,7 +152,7 @@ impl NetTool {
         let tool_name = path::base_name(argv.first().map_or("", String::as_str)).to_owned();
         let options = Options::parse(&tool_name, &argv[1..]);
         if ["nslookup", "dig", "host"].contains(&tool_name.as_str()) {
-            return Self::lookup(&tool_name, &options, flavour, kernel);
+            return Self::lookup(&tool_name, &options, flavour, host, kernel);
         }
         if tool_name == "conntrack" || tool_name == "dmesg" {
             return Self::conntrack(&tool_name, &options, host, kernel);
@@ -207,7 +213,10 @@ impl NetTool {
                         }
                         return Err(Step::Wait(WaitReason::Response(request), Some(until.min(deadline))));
                     }
-                    if matches!(self.tool, Tool::Nslookup(..) | Tool::Host(_) | Tool::Dig { .. }) {
+                    if matches!(
+                        self.tool,
+                        Tool::Nslookup(..) | Tool::LibcNslookup(..) | Tool::Host(_) | Tool::Dig { .. }
+                    ) {
                         return Ok(self.print_records(&resolution, out));
                     }
                     let found = match &resolution {
