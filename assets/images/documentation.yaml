@@ -315,7 +315,7 @@
   size: 2000000
   entrypoint: [/test-webserver]
   programs:
-  - {path: /test-webserver, listen: [{port: 80, after: 10ms, routes: [{path: "*", body: "<pre>\n</pre>\n"}]}], signals: {TERM: {exit: 2}}}
+  - {path: /test-webserver, builtin: fileServer, listen: [{port: 80, after: 10ms}], signals: {TERM: {exit: 2}}}
 
 - name: gcr.io/google-samples/hello-go-gke
   about: The backend of the page about frontends and backends.

@@ -8,30 +8,20 @@
   cmd: [pause]
   shell: ash
   tools: busybox
-  extraTools: [curl, dig, host, nslookup]
+  bash: true
+  extraTools: [curl, dig, getent, host, ip, nc, nslookup, ss]
+  links: {/agnhost-2: agnhost}
   programs:
   - path: /agnhost
-    log:
-    - {text: "Error: unknown command \"${arg:1}\" for \"app\"", stderr: true}
-    - {text: "Run 'app --help' for usage.", stderr: true}
-    ends: {after: 5ms, exit: 1}
+    builtin: agnhost
+    memory: {start: 8Mi}
+    signals: {TERM: {exit: 2}, INT: {exit: 2}}
     subcommands:
       netexec:
         log:
         - {text: "Started HTTP server on port ${arg:http-port:-8080}"}
-        - {text: "Started UDP server on port  ${arg:udp-port:-8081}"}
-        listen:
-        - port: "${arg:http-port:-8080}"
-          after: 20ms
-          routes:
-          - {path: /hostname, body: "${hostname}"}
-          - {path: /hostName, body: "${hostname}"}
-          - {path: /clientip, body: "${from}"}
-          - {path: /healthz, body: ""}
-          - {path: /echo, body: "${query:msg}"}
-          - {path: /exit, body: "", exit: 0}
-          - {path: /redirect, status: "302", headers: {Location: "${query:location}"}}
-          - {path: "*", body: "NOW: ${hostname}"}
+        builtin: agnhost
+        listen: [{port: "${arg:http-port:-8080}", after: 20ms}]
         memory: {start: 12Mi}
         cpu: {idle: 1m, perRequest: 500us}
         signals: {TERM: {exit: 0, after: "${arg:delay-shutdown:-0}s", keepListening: true}}
@@ -40,8 +30,7 @@
         memory: {start: 8Mi}
         signals: {TERM: {exit: 0, after: 5ms}, INT: {exit: 0, after: 5ms}}
       serve-hostname:
-        listen:
-        - {port: "${arg:port:-9376}", after: 10ms, routes: [{path: "*", body: "${hostname}"}]}
+        builtin: agnhost
         memory: {start: 8Mi}
         signals: {TERM: {exit: 0, after: 10ms}}
       liveness:
@@ -50,19 +39,14 @@
           after: 10ms
           routes:
           - {path: /healthz, body: ok, failsAfter: 10s}
+          - {path: /redirect, status: "302", headers: {Location: "${query:loc}"}}
           - {path: "*", body: "ok"}
         memory: {start: 8Mi}
       test-webserver:
-        listen:
-        - {port: "${arg:port:-80}", after: 10ms, routes: [{path: "*", body: "<pre>\n</pre>\n"}]}
+        builtin: fileServer
+        listen: [{port: "${arg:port:-80}", after: 10ms}]
         memory: {start: 8Mi}
         signals: {TERM: {exit: 0, after: 10ms}}
-      porter:
-        listen:
-        - {port: "${env:SERVE_PORT_80:+80}", after: 10ms, routes: [{path: "*", body: "${env:SERVE_PORT_80}"}]}
-        - {port: "${env:SERVE_PORT_1080:+1080}", after: 10ms, routes: [{path: "*", body: "${env:SERVE_PORT_1080}"}]}
-        - {port: "${env:SERVE_PORT_8080:+8080}", after: 10ms, routes: [{path: "*", body: "${env:SERVE_PORT_8080}"}]}
-        memory: {start: 8Mi}
       grpc-health-checking:
         log: [{text: "Http server starting to listen on :${arg:http-port:-8080}"}]
         listen:
@@ -70,18 +54,26 @@
         - {port: "${arg:http-port:-8080}", after: 20ms, routes: [{path: "*", body: ""}]}
         memory: {start: 12Mi}
         signals: {TERM: {exit: 0, after: 10ms}}
-      entrypoint-tester:
-        log: [{text: "[/agnhost entrypoint-tester ${arg:2}]"}]
-        ends: {after: 5ms, exit: 0}
-      logs-generator:
-        log:
-        - {text: "0 GET /api/v1/namespaces/kube-system/pods/abc 200", stderr: true}
-        - {text: "1 PUT /api/v1/namespaces/ns/pods/def 404", stderr: true, after: 1s}
-        - {text: "2 POST /api/v1/namespaces/default/pods/ghi 503", stderr: true, after: 2s}
-        - {text: "3 GET /api/v1/namespaces/kube-system/pods/jkl 200", stderr: true, after: 3s}
-        - {text: "4 GET /api/v1/namespaces/ns/pods/mno 404", stderr: true, after: 4s}
-        ends: {after: "${arg:run-duration:-5s}", exit: 0}
+      webhook:
+        builtin: agnhost
+        listen: [{port: "${arg:port:-443}", after: 10ms}]
         memory: {start: 8Mi}
+        signals: {TERM: {exit: 2}}
+      crd-conversion-webhook:
+        builtin: agnhost
+        listen: [{port: "${arg:port:-443}", after: 10ms}]
+        memory: {start: 8Mi}
+        signals: {TERM: {exit: 2}}
+      guestbook:
+        builtin: agnhost
+        listen: [{port: "${arg:http-port:-80}", after: 10ms}]
+        memory: {start: 8Mi}
+        signals: {TERM: {exit: 2}}
+      nettest:
+        builtin: agnhost
+        listen: [{port: "${arg:port:-8080}", after: 10ms}]
+        memory: {start: 8Mi}
+        signals: {TERM: {exit: 2}}
 
 - name: registry.k8s.io/e2e-test-images/nginx
   about: The web server of the Kubernetes tests.

@@ -1,10 +1,11 @@
-//! A data server's access to its container: command line, files, log and ports.
+//! A server's access to its container: command line, files, log and ports.
 
 use std::sync::Arc;
 
 use jiff::Timestamp;
 
 use crate::command::basics::START_UNIX_SECONDS;
+use crate::cri::MachineEventKind;
 use crate::fs::{Errno, File, Node, View, path};
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
@@ -14,7 +15,7 @@ use podlab_engine::SimTime;
 
 /// The server's process and kernel, borrowed for one simulation step.
 pub(crate) struct ServerContext<'k, 'm> {
-    host: HostPid,
+    pub(crate) host: HostPid,
     pub(crate) kernel: &'k mut Kernel<'m>,
 }
 
@@ -81,11 +82,28 @@ impl<'k, 'm> ServerContext<'k, 'm> {
         write_line(self.host, 2, line, self.kernel);
     }
 
+    pub(crate) fn hostname(&self) -> &str {
+        &self.kernel.sandbox.config.hostname
+    }
+
+    /// Tells the user, in an Event, of something that podlab leaves out.
+    pub(crate) fn note_not_modelled(&mut self, note: &str) {
+        if let Some(process) = self.kernel.sandbox.processes.get(&self.host)
+            && let Some(container) = process.container
+        {
+            self.kernel.emit(process.cause, MachineEventKind::NotModelled { container, note: note.into() });
+        }
+    }
+
+    pub(crate) fn listen_udp(&mut self, port: u16) {
+        self.kernel.sandbox.udp_listeners.get_or_insert_with(port, || self.host);
+    }
+
     pub(crate) fn listen(&mut self, port: u16) -> Result<(), Errno> {
         self.kernel.listen(self.host, port)
     }
 
-    fn view(&mut self) -> Result<View<'_>, Errno> {
+    pub(crate) fn view(&mut self) -> Result<View<'_>, Errno> {
         let process = self.kernel.sandbox.processes.get(&self.host).ok_or(Errno::NoProcess)?;
         let (container, user, umask) = (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
         self.kernel.view(container, user).map(|view| View { umask, ..view }).ok_or(Errno::NotFound)

@@ -296,6 +296,23 @@ impl View<'_> {
         self.mounts.iter().find(above).map(|_| NodeRef::Directory(self.root))
     }
 
+    /// The type of the file system that holds `path`, as `mount` names it.
+    pub fn file_system_type(&self, path: &str) -> Result<&'static str, Errno> {
+        self.find(path)?;
+        Ok(match self.resolve(path)?.tree {
+            Tree::Root => "overlay",
+            tree if self.is_in_memory(&tree) => "tmpfs",
+            _ => "ext4",
+        })
+    }
+
+    pub(super) fn is_in_memory(&self, tree: &Tree) -> bool {
+        match tree {
+            Tree::Volume(handle) => self.volumes.get(handle).is_some_and(|volume| volume.options.in_memory),
+            _ => false,
+        }
+    }
+
     pub fn read(&self, path: &str) -> Result<Arc<Vec<u8>>, Errno> {
         match self.find(path)? {
             NodeRef::File(file) if !self.has_permission(file.meta, 4) => Err(Errno::Denied),

@@ -264,6 +264,9 @@ fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     for (path, file) in &spec.files {
         add(&mut root, path, Node::File(build_file(file)?))?;
     }
+    for (path, target) in &spec.links {
+        add(&mut root, path, Node::Link(target.as_str().into()))?;
+    }
     for path in &spec.directories {
         add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
     }

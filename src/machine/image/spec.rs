@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::executable::{Dialect, Flavour};
 pub use super::units::{Bytes, Span, Template, parse_bytes, parse_cpu, parse_duration};
 use crate::data::Kept;
+use crate::program::builtin::BuiltinKind;
 use crate::signal::Signal;
 
 /// One image with its tags.
@@ -74,6 +75,9 @@ pub struct ImageSpec {
     pub extra_tools: Vec<String>,
     /// Files by path.
     pub files: BTreeMap<String, FileSpec>,
+    /// Symbolic links by path, with their targets.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub links: BTreeMap<String, String>,
     /// Folders by path, empty, writable by all.
     pub directories: Vec<String>,
     /// What the image's own programs do.
@@ -143,6 +147,9 @@ pub struct ProgramSpec {
     /// does. Of the other fields only the initial memory and the CPU usage apply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub keeps: Option<Kept>,
+    /// Code of podlab that reads the program's options and answers its requests. The other fields apply too, except routes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub builtin: Option<BuiltinKind>,
     /// The cluster component that the program stands for: podlab runs the logic of `metrics-server` while the program runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub component: Option<String>,

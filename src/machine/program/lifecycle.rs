@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::builtin::Builtin;
 use super::dependency::DependencyCheck;
 use super::prometheus::Monitor;
 use super::shutdown::Shutdown;
@@ -44,6 +45,8 @@ pub struct Program {
     pub(super) monitor: Option<Arc<Monitor>>,
     /// Set if the spec has `keeps`.
     pub(super) data: Option<DataServer>,
+    /// Set once the code that the spec names in `builtin` has started.
+    pub(super) builtin: Option<Box<dyn Builtin>>,
     /// Set while connecting to the server in the spec's `needs`.
     pub(super) dependency_check: Option<DependencyCheck>,
 }
@@ -78,6 +81,7 @@ impl Program {
             responses_by_status: BTreeMap::new(),
             sighup_count: 0,
             monitor: None,
+            builtin: None,
             dependency_check: None,
         }
     }
@@ -138,6 +142,13 @@ impl Program {
         }
         for signal in std::mem::take(&mut self.signals) {
             self.handle_signal(signal, host, kernel);
+            if let Some(builtin) = &mut self.builtin {
+                builtin.on_signal(signal);
+            }
+        }
+        match self.step_builtin(host, kernel) {
+            Ok(at) => wake_at(at),
+            Err(code) => return Step::Exit(ExitStatus::Code(code)),
         }
         match self.update_memory(host, kernel) {
             Ok(at) => wake_at(at),

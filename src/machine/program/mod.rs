@@ -2,6 +2,7 @@
 //! [`ProgramSpec`](super::image::spec::ProgramSpec) describes.
 
 mod admission;
+pub mod builtin;
 mod control_signal;
 mod data_server;
 mod dependency;

@@ -15,7 +15,7 @@ use podlab_engine::{SimDuration, SimTime};
 const FILE_LATENCY: SimDuration = SimDuration::from_millis(1);
 
 impl Program {
-    /// Returns the response and its latency. `None` if the program never responds.
+    /// Returns the response and its latency. `None` if the program responds later or never.
     pub fn serve(
         &mut self,
         host: HostPid,
@@ -26,13 +26,13 @@ impl Program {
         if self.data.is_some() {
             return self.forward_to_data_server(host, request, kernel);
         }
+        if self.builtin.is_some() {
+            return self.forward_to_builtin(host, socket, request, kernel);
+        }
         let spec = Arc::clone(&self.spec);
         let port = |listen: &&ListenSpec| self.resolve_port(&listen.port, host, kernel) == Some(request.port);
         let listen = spec.listen.iter().find(port)?;
-        let weight = u64::from(request.weight.max(1));
-        self.requests += weight;
-        self.in_flight += 1;
-        self.cpu_spent += spec.cpu.per_request.0 * weight;
+        let weight = self.count_request(request);
         if *request.method == *RAW_TCP {
             let is_web = !listen.routes.is_empty() || listen.document_root.is_some() || listen.admission.is_some();
             return Some((if is_web { http::bad_request() } else { HttpResponse::text(200, "") }, FILE_LATENCY));
@@ -71,16 +71,29 @@ impl Program {
         if number(&listen.keepalive_requests).is_some_and(|limit| closes_connection(self.requests, limit)) {
             response.headers.push(("Connection".to_owned(), "close".to_owned()));
         }
-        *self.responses_by_status.entry(response.status).or_default() += weight;
+        self.count_response(response.status, latency, weight);
         if let Some(template) = &spec.request_log {
             let line = scope.with_status(response.status).expand(template);
             write_line(host, 1, &line, kernel);
         }
         kernel.sandbox.make_ready(host);
-        // The request's CPU time is spread over its latency, most of which is waiting.
-        let cost = spec.cpu.per_request.0.as_micros() * weight;
-        self.millicores_per_request = cost * 1_000 / latency.as_micros().max(cost).max(1);
         Some((response, latency))
+    }
+
+    /// Returns how many requests this one stands for.
+    pub(super) fn count_request(&mut self, request: &HttpRequest) -> u64 {
+        let weight = u64::from(request.weight.max(1));
+        self.requests += weight;
+        self.in_flight += 1;
+        self.cpu_spent += self.spec.cpu.per_request.0 * weight;
+        weight
+    }
+
+    pub(super) fn count_response(&mut self, status: u16, latency: SimDuration, weight: u64) {
+        *self.responses_by_status.entry(status).or_default() += weight;
+        // The request's CPU time is spread over its latency, most of which is waiting.
+        let cost = self.spec.cpu.per_request.0.as_micros() * weight;
+        self.millicores_per_request = cost * 1_000 / latency.as_micros().max(cost).max(1);
     }
 
     /// Returns the latency including the time in the queue, or `None` if the queue is full.

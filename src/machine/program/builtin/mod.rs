@@ -1,0 +1,136 @@
+//! Programs whose behaviour cannot be described as data, because it depends on files, other servers or a script.
+//!
+//! The catalogue names one in a program's `builtin`, and still describes its signals, memory and CPU.
+
+mod agnhost;
+mod calls;
+mod file_server;
+
+use std::fmt::Debug;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Program;
+use crate::cri::{HttpRequest, HttpResponse, RAW_TCP, SocketId};
+use crate::data::context::ServerContext;
+use crate::http;
+use crate::kernel::Kernel;
+use crate::kernel::process::HostPid;
+use crate::signal::Signal;
+use podlab_engine::{SimDuration, SimTime};
+
+/// The time to answer a request; the default of a route in the catalogue.
+const LATENCY: SimDuration = SimDuration::from_millis(2);
+
+/// The programs that podlab has code for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum BuiltinKind {
+    /// The test program of Kubernetes; its first argument is the subcommand.
+    Agnhost,
+    /// Serves the files of the container, and lists its folders.
+    FileServer,
+}
+
+/// When to run again, or as `Err` the exit code.
+type Next = Result<Option<SimTime>, i32>;
+/// The running program, or as `Err` the exit code of one that is already done.
+type Started = Result<Box<dyn Builtin>, i32>;
+/// A response and its latency. `None` leaves the connection open, for [`Kernel::respond`].
+type Reply = Option<(HttpResponse, SimDuration)>;
+
+pub(super) trait Builtin: CloneBuiltin + Debug + Send + Sync {
+    /// Runs at the start, at the time that it asked for, and after every request, signal and response.
+    fn step(&mut self, _ctx: &mut ServerContext<'_, '_>) -> Next {
+        Ok(None)
+    }
+
+    fn serve(&mut self, _socket: SocketId, _request: &HttpRequest, _ctx: &mut ServerContext<'_, '_>) -> Reply {
+        None
+    }
+
+    /// Whether [`Self::serve`] also gets TCP that is not HTTP.
+    fn takes_raw_tcp(&self) -> bool {
+        false
+    }
+
+    /// Called for the signals that the catalogue names.
+    fn on_signal(&mut self, _signal: Signal) {}
+}
+
+pub(super) trait CloneBuiltin {
+    fn clone_box(&self) -> Box<dyn Builtin>;
+}
+
+impl<T: Builtin + Clone + 'static> CloneBuiltin for T {
+    fn clone_box(&self) -> Box<dyn Builtin> {
+        Box::new(self.clone())
+    }
+}
+
+impl Clone for Box<dyn Builtin> {
+    fn clone(&self) -> Self {
+        (**self).clone_box()
+    }
+}
+
+impl BuiltinKind {
+    fn start(self, ctx: &mut ServerContext<'_, '_>) -> Started {
+        match self {
+            Self::Agnhost => agnhost::start(ctx),
+            Self::FileServer => Ok(Box::new(file_server::FileServer)),
+        }
+    }
+}
+
+impl Program {
+    pub(super) fn step_builtin(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Next {
+        let Some(kind) = self.spec.builtin else { return Ok(None) };
+        let ctx = &mut ServerContext::new(host, kernel);
+        match &mut self.builtin {
+            Some(builtin) => builtin.step(ctx),
+            None => self.builtin.insert(kind.start(ctx)?).step(ctx),
+        }
+    }
+
+    pub(super) fn forward_to_builtin(
+        &mut self,
+        host: HostPid,
+        socket: SocketId,
+        request: &HttpRequest,
+        kernel: &mut Kernel<'_>,
+    ) -> Reply {
+        let weight = self.count_request(request);
+        kernel.sandbox.make_ready(host);
+        let builtin = self.builtin.as_mut()?;
+        let (response, latency) = if *request.method == *RAW_TCP && !builtin.takes_raw_tcp() {
+            (http::bad_request(), LATENCY)
+        } else {
+            builtin.serve(socket, request, &mut ServerContext::new(host, kernel))?
+        };
+        self.count_response(response.status, latency, weight);
+        Some((response, latency))
+    }
+}
+
+fn reply(status: u16, body: impl AsRef<[u8]>) -> Reply {
+    Some((HttpResponse::text(status, body), LATENCY))
+}
+
+/// Source: Go, `http.NotFound`.
+fn not_found() -> Reply {
+    reply(404, "404 page not found\n")
+}
+
+/// Prints an error and returns the exit code.
+fn fail(message: &str, ctx: &mut ServerContext<'_, '_>) -> i32 {
+    ctx.eprintln(message);
+    1
+}
+
+/// Says in the log and in an Event what podlab cannot do, and returns the exit code.
+fn not_modelled(note: &str, ctx: &mut ServerContext<'_, '_>) -> i32 {
+    ctx.note_not_modelled(note);
+    fail(&format!("podlab: {note}"), ctx)
+}
