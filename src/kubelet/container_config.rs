@@ -2,8 +2,8 @@
 //!
 //! Models `generateContainerConfig` in `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
-use podlab_machine::ContainerConfig;
-use podlab_model::core::{Container, ResourceRequirements};
+use podlab_machine::{ContainerConfig, Privileges};
+use podlab_model::core::{Container, ResourceRequirements, SecurityContext};
 use podlab_model::{Meta, Quantity};
 
 use super::environment;
@@ -25,6 +25,13 @@ pub fn amount(list: Option<&ResourceRequirements>, is_limit: bool, name: &str) -
     let list = list?;
     let map = if is_limit { list.limits.as_ref() } else { list.requests.as_ref() };
     Quantity::parse(&map?.get(name)?.0).ok()
+}
+
+fn privileges(context: &SecurityContext) -> Privileges {
+    let capabilities = context.capabilities.as_ref();
+    let add = capabilities.and_then(|it| it.add.as_deref()).unwrap_or_default();
+    let drop = capabilities.and_then(|it| it.drop.as_deref()).unwrap_or_default();
+    Privileges::new(context.privileged == Some(true), add, drop, context.allow_privilege_escalation == Some(false))
 }
 
 impl PodWorker {
@@ -65,6 +72,7 @@ impl PodWorker {
             cpu_request_milli: amount(resources, false, "cpu").map_or(0, milli),
             oom_score_adj: qos::oom_score_adj(&self.pod, spec, scope.machine.config().memory_bytes),
             read_only_root: context.is_some_and(|context| context.read_only_root_filesystem == Some(true)),
+            privileges: context.map(privileges).unwrap_or_default(),
             stdin: spec.stdin == Some(true),
             stdin_once: spec.stdin_once == Some(true),
             tty: spec.tty == Some(true),

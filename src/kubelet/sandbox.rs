@@ -101,6 +101,12 @@ impl PodWorker {
             share_processes: spec.share_process_namespace == Some(true),
             host_pid: spec.host_pid == Some(true),
             pids_limit: scope.shared.config.settings.pids_limit,
+            sysctls: spec
+                .security_context
+                .iter()
+                .flat_map(|context| context.sysctls.iter().flatten())
+                .map(|sysctl| (sysctl.name.replace('/', "."), sysctl.value.clone()))
+                .collect(),
             dns: self.dns(scope),
             host_aliases: aliases
                 .iter()

@@ -213,6 +213,9 @@ pub(super) fn lstat(view: &View<'_>, file: &str, name: &str) -> Result<FileInfo,
 fn to_file_info(found: NodeRef<'_>, name: &str) -> FileInfo {
     let name = name.to_owned();
     match found {
+        NodeRef::File(file) if file.meta.is_device() => {
+            FileInfo { name, kind: 'c', meta: Meta::root(file.meta.mode & 0o777), size: 0, target: String::new() }
+        }
         NodeRef::File(file) => FileInfo { name, kind: '-', meta: file.meta, size: file.len(), target: String::new() },
         NodeRef::Directory(directory) => {
             FileInfo { name, kind: 'd', meta: directory.meta, size: BLOCK_SIZE, target: String::new() }

@@ -154,9 +154,7 @@ impl<'a, 'm> Context<'a, 'm> {
     /// # Errors
     /// [`Errno::NotFound`] outside a container.
     pub fn view(&mut self) -> Result<View<'_>, Errno> {
-        let process = self.kernel.sandbox.processes.get(&self.host).ok_or(Errno::NoProcess)?;
-        let (container, user, umask) = (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
-        self.kernel.view(container, user).map(|view| View { umask, ..view }).ok_or(Errno::NotFound)
+        self.kernel.view_for(self.host, self.argv)
     }
 }
 

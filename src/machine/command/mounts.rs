@@ -3,69 +3,8 @@
 use super::Context;
 use super::filter::arguments::Arguments;
 use super::memory::human_size;
-use crate::cri::{Mount, MountSource};
 use crate::image::executable::Flavour;
-
-/// The size of `/dev` and `/dev/shm`. Source: containerd, `pkg/oci/mounts.go`.
-const DEV_TMPFS_SIZE: u64 = 64 << 20;
-
-struct MountEntry {
-    device: &'static str,
-    target: String,
-    kind: &'static str,
-    options: &'static str,
-    /// Total and used bytes; `None` for file systems without a size.
-    space: Option<(u64, u64)>,
-}
-
-/// The mounts of the container, in mount order.
-fn mount_table(context: &mut Context<'_, '_>) -> Vec<MountEntry> {
-    let kernel = &*context.kernel;
-    let container = kernel.sandbox.processes.get(&context.host).and_then(|process| process.container);
-    let Some(container) = container.and_then(|container| kernel.sandbox.containers.get(&container)) else {
-        return Vec::new();
-    };
-    let disk = Some((kernel.shared.disk.capacity, kernel.shared.disk.used));
-    let row = |device, target: &str, kind, options, space| MountEntry {
-        device,
-        target: target.to_owned(),
-        kind,
-        options,
-        space,
-    };
-    let root = if container.config.read_only_root { "ro,relatime" } else { "rw,relatime" };
-    let mut rows = vec![
-        row("overlay", "/", "overlay", root, disk),
-        row("proc", "/proc", "proc", "rw,nosuid,nodev,noexec,relatime", None),
-        row("tmpfs", "/dev", "tmpfs", "rw,nosuid,size=65536k,mode=755", Some((DEV_TMPFS_SIZE, 0))),
-        row("sysfs", "/sys", "sysfs", "ro,nosuid,nodev,noexec,relatime", None),
-        row("cgroup", "/sys/fs/cgroup", "cgroup2", "ro,nosuid,nodev,noexec,relatime", None),
-    ];
-    let volume_entry = |mount: &Mount| {
-        let options = if mount.read_only { "ro,relatime" } else { "rw,relatime" };
-        let volume = match &mount.source {
-            MountSource::Volume(handle) => kernel.shared.volumes.get(handle),
-            MountSource::HostPath(_) => None,
-        };
-        match volume {
-            Some(volume) if volume.options.in_memory => {
-                let space = volume.options.size_limit.unwrap_or(kernel.shared.memory_capacity);
-                row("tmpfs", &mount.path, "tmpfs", options, Some((space, volume.used)))
-            }
-            Some(volume) if !volume.is_node_local && volume.options.size_limit.is_some() => {
-                let space = volume.options.size_limit.map(|limit| (limit, volume.used));
-                row("/dev/sdb", &mount.path, "ext4", options, space)
-            }
-            _ => row("/dev/sda1", &mount.path, "ext4", options, disk),
-        }
-    };
-    rows.extend(container.config.mounts.iter().map(volume_entry));
-    for file in ["/etc/hosts", "/etc/hostname", "/etc/resolv.conf", "/dev/termination-log"] {
-        rows.push(row("/dev/sda1", file, "ext4", "rw,relatime", disk));
-    }
-    rows.push(row("shm", "/dev/shm", "tmpfs", "rw,relatime,size=65536k", Some((DEV_TMPFS_SIZE, 0))));
-    rows
-}
+use crate::kernel::mount_table::{MountEntry, mount_table};
 
 /// `mount`: only lists, because containers lack the privilege to mount.
 pub fn mount(context: &mut Context<'_, '_>) -> i32 {
@@ -74,7 +13,7 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
         context.print_error("permission denied (are you root?)");
         return 1;
     }
-    for MountEntry { device, target, kind, options, .. } in mount_table(context) {
+    for MountEntry { device, target, kind, options, .. } in mount_table(context.host, context.kernel) {
         if arguments.value('t').is_none_or(|kinds| kinds.split(',').any(|wanted| wanted == kind)) {
             context.print_line(&format!("{device} on {target} type {kind} ({options})"));
         }
@@ -86,7 +25,8 @@ pub fn mount(context: &mut Context<'_, '_>) -> i32 {
 pub fn df(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let (is_human, is_gnu) = (letters.contains('h'), context.flavour == Flavour::Gnu);
-    let mut shown: Vec<MountEntry> = mount_table(context).into_iter().filter(|row| row.space.is_some()).collect();
+    let mut shown: Vec<MountEntry> =
+        mount_table(context.host, context.kernel).into_iter().filter(|row| row.space.is_some()).collect();
     if operands.is_empty() {
         // Only the first mount point of the disk is listed.
         let mut seen = false;

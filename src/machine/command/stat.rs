@@ -120,6 +120,7 @@ fn directive_value(letter: char, info: &FileInfo, context: &mut Context<'_, '_>,
 fn kind_name(info: &FileInfo) -> &'static str {
     match info.kind {
         'd' => "directory",
+        'c' => "character special file",
         'l' => "symbolic link",
         _ if info.size == 0 => "regular empty file",
         _ => "regular file",
@@ -129,6 +130,7 @@ fn kind_name(info: &FileInfo) -> &'static str {
 fn kind_bits(kind: char) -> u32 {
     match kind {
         'd' => 0o040_000,
+        'c' => 0o020_000,
         'l' => 0o120_000,
         _ => 0o100_000,
     }

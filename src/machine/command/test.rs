@@ -212,15 +212,14 @@ pub fn unary(operator: &str, operand: &str, host: HostPid, kernel: &mut Kernel<'
         _ => {}
     }
     let process = kernel.sandbox.processes.get(&host)?;
-    let (container, user, cwd) = (process.container?, process.user, process.cwd.clone());
-    let file = path::absolute(&cwd, operand);
+    let file = path::absolute(&process.cwd, operand);
     // Testing `/proc/PID` is the usual way to wait for a process that is not a child.
     if let Some(pid) = file.strip_prefix("/proc/").filter(|pid| !pid.contains('/') && !pid.is_empty())
         && pid.bytes().all(|byte| byte.is_ascii_digit())
     {
         return Some(matches!(operator, "-e" | "-d" | "-r" | "-x") && kernel.proc_process(host, pid).is_some());
     }
-    let view = kernel.view(container, user)?;
+    let view = kernel.view_for(host, &[&file]).ok()?;
     if operator == "-L" || operator == "-h" {
         let place = view.resolve_link(&file).ok();
         return Some(place.is_some_and(|place| matches!(view.node_at(&place), Some(NodeRef::Link(_)))));
@@ -234,7 +233,8 @@ pub fn unary(operator: &str, operand: &str, host: HostPid, kernel: &mut Kernel<'
     let may = |bit| meta.is_some_and(|meta| view.has_permission(meta, bit));
     Some(match operator {
         "-e" => found.is_some(),
-        "-f" => matches!(found, Some(NodeRef::File(_))),
+        "-f" => matches!(found, Some(NodeRef::File(file)) if !file.meta.is_device()),
+        "-c" => meta.is_some_and(|meta| meta.is_device()),
         "-d" => matches!(found, Some(NodeRef::Directory(_))),
         "-s" => match found {
             Some(NodeRef::File(file)) => !file.is_empty(),
@@ -243,7 +243,7 @@ pub fn unary(operator: &str, operand: &str, host: HostPid, kernel: &mut Kernel<'
         "-r" => may(4),
         "-w" => may(2) && view.check_writable(&file) != Err(crate::fs::Errno::ReadOnly),
         "-x" => may(1),
-        "-b" | "-c" | "-p" | "-S" => false,
+        "-b" | "-p" | "-S" => false,
         _ => return None,
     })
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::id::{ContainerId, SandboxId, VolumeHandle};
+use super::privileges::Privileges;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
@@ -41,6 +42,7 @@ pub struct ContainerConfig {
     pub oom_score_adj: i32,
     /// `readOnlyRootFilesystem`.
     pub read_only_root: bool,
+    pub privileges: Privileges,
     /// `stdin: true`: input from attached clients reaches the main process.
     pub stdin: bool,
     /// `stdinOnce: true`: stdin closes when the first attached client disconnects.

@@ -57,6 +57,8 @@ pub struct SandboxConfig {
     pub host_pid: bool,
     /// How many processes it may have (`podPidsLimit`).
     pub pids_limit: Option<u64>,
+    /// Kernel parameters: names with dots, and values.
+    pub sysctls: Vec<(String, String)>,
     /// The contents of `/etc/resolv.conf`.
     pub dns: DnsConfig,
     /// Extra lines of `/etc/hosts`: address and names.

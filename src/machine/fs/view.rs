@@ -56,6 +56,10 @@ pub enum Tree {
     Root,
     /// Files that the runtime makes for the Pod: `/etc/hosts` and the like.
     Pod,
+    /// `/dev/shm`, which the containers of a Pod share.
+    SharedMemory,
+    /// `/proc` and `/sys`.
+    Generated,
     Volume(VolumeHandle),
     /// The machine's own disk.
     Host,
@@ -112,6 +116,10 @@ pub struct View<'a> {
     pub base: Arc<str>,
     /// Size of the writable layer.
     pub layer_bytes: &'a mut u64,
+    /// What the container has written to file systems in memory.
+    pub tmpfs_bytes: &'a mut u64,
+    /// `/proc` and `/sys`; see [`Kernel::view_for`](crate::kernel::Kernel::view_for).
+    pub generated: Option<Directory>,
     pub mounts: &'a [Mount],
     /// `readOnlyRootFilesystem`.
     pub read_only_root: bool,
@@ -204,7 +212,16 @@ impl View<'_> {
 
     fn is_mount_point(&self, parts: &[String]) -> bool {
         let is_there = |mount: &Mount| mount_depth(&mount.path, parts) == Some(parts.len());
-        self.mounts.iter().any(is_there) || is_pod_file(parts)
+        self.mounts.iter().any(is_there) || self.runtime_tree(parts).is_some()
+    }
+
+    /// The tree of a path in what the runtime mounts into every container.
+    fn runtime_tree(&self, parts: &[String]) -> Option<Tree> {
+        match parts {
+            [dev, shm, ..] if dev == "dev" && shm == "shm" => Some(Tree::SharedMemory),
+            [top, ..] if self.generated.as_ref().is_some_and(|tree| tree.entry(top).is_some()) => Some(Tree::Generated),
+            _ => is_pod_file(parts).then_some(Tree::Pod),
+        }
     }
 
     /// The tree and the path in it for a path without links: the longest mount wins.
@@ -220,16 +237,18 @@ impl View<'_> {
             inner.extend_from_slice(&parts[length..]);
             return ResolvedPath { tree, parts: inner, is_read_only: mount.read_only };
         }
-        if is_pod_file(parts) {
-            return ResolvedPath { tree: Tree::Pod, parts: parts.to_vec(), is_read_only: false };
+        if let Some(tree) = self.runtime_tree(parts) {
+            return ResolvedPath { is_read_only: tree == Tree::Generated, tree, parts: parts.to_vec() };
         }
-        ResolvedPath { tree: Tree::Root, parts: parts.to_vec(), is_read_only: self.read_only_root }
+        let is_read_only = self.read_only_root && parts.first().is_none_or(|top| top != "dev");
+        ResolvedPath { tree: Tree::Root, parts: parts.to_vec(), is_read_only }
     }
 
     fn tree(&self, tree: &Tree) -> Option<&Directory> {
         match tree {
             Tree::Root => Some(self.root),
-            Tree::Pod => Some(self.pod_files),
+            Tree::Pod | Tree::SharedMemory => Some(self.pod_files),
+            Tree::Generated => self.generated.as_ref(),
             Tree::Host => Some(self.host),
             Tree::Volume(handle) => self.volumes.get(handle).map(|volume| &volume.directory),
         }
@@ -238,7 +257,8 @@ impl View<'_> {
     pub(super) fn tree_mut(&mut self, tree: &Tree) -> Option<&mut Directory> {
         match tree {
             Tree::Root => Some(self.root),
-            Tree::Pod => Some(self.pod_files),
+            Tree::Pod | Tree::SharedMemory => Some(self.pod_files),
+            Tree::Generated => None,
             Tree::Host => Some(self.host),
             Tree::Volume(handle) => self.volumes.get_mut(handle).map(|volume| &mut volume.directory),
         }
@@ -265,7 +285,9 @@ impl View<'_> {
     /// Allocation-free [`Self::find`] for paths without links or mounts; `None` for other paths.
     fn find_fast(&self, path: &str) -> Option<Result<NodeRef<'_>, Errno>> {
         let parts = || path.split('/').filter(|part| !part.is_empty());
-        let is_plain = path.starts_with('/') && self.base.is_empty() && parts().next() != Some("etc");
+        let is_plain = path.starts_with('/')
+            && self.base.is_empty()
+            && !matches!(parts().next(), Some("etc" | "dev" | "proc" | "sys"));
         if !is_plain || parts().any(|part| part == "." || part == "..") {
             return None;
         }
@@ -309,7 +331,7 @@ impl View<'_> {
     pub(super) fn is_in_memory(&self, tree: &Tree) -> bool {
         match tree {
             Tree::Volume(handle) => self.volumes.get(handle).is_some_and(|volume| volume.options.in_memory),
-            _ => false,
+            tree => *tree == Tree::SharedMemory,
         }
     }
 

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::device::{CHARACTER_DEVICE, TMPFS_SIZE};
 use super::errno::Errno;
 use super::tree::{Content, Directory, File, Meta, Node};
 use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
@@ -32,6 +33,9 @@ impl View<'_> {
     /// Writes `bytes` at `offset` (the end when `None`) and returns the new offset.
     pub fn write(&mut self, path: &str, offset: Option<u64>, bytes: &[u8]) -> Result<u64, Errno> {
         let place = self.check_writable(path)?;
+        if self.is_device(&place) {
+            return Ok(0);
+        }
         let before = self.length(&place);
         let start = offset.unwrap_or(before);
         let end = start + bytes.len() as u64;
@@ -53,6 +57,9 @@ impl View<'_> {
     /// Appends `count` zero bytes without storing them. Returns how many fit; fails if none do.
     pub fn write_zeros(&mut self, path: &str, count: u64) -> Result<u64, Errno> {
         let place = self.check_writable(path)?;
+        if self.is_device(&place) {
+            return Ok(count);
+        }
         let before = self.length(&place);
         let fits = count.min(self.free_bytes(&place.tree));
         if fits == 0 && count > 0 {
@@ -62,6 +69,11 @@ impl View<'_> {
         let (bytes, zeros) = self.content(&place);
         self.set_bytes(&place, bytes, zeros + fits)?;
         Ok(fits)
+    }
+
+    /// A device stores nothing.
+    fn is_device(&self, place: &ResolvedPath) -> bool {
+        matches!(self.node_at(place), Some(NodeRef::File(file)) if file.meta.is_device())
     }
 
     fn length(&self, place: &ResolvedPath) -> u64 {
@@ -95,8 +107,11 @@ impl View<'_> {
 
     /// Updates inode usage; fails when inodes run out, even if bytes are free.
     fn account_inodes(&mut self, tree: &Tree, before: u64, after: u64) -> Result<(), Errno> {
+        if self.is_in_memory(tree) {
+            return Ok(());
+        }
         if let Tree::Volume(handle) = tree
-            && self.volumes.get(handle).is_none_or(|volume| !volume.is_node_local || volume.options.in_memory)
+            && self.volumes.get(handle).is_none_or(|volume| !volume.is_node_local)
         {
             return Ok(());
         }
@@ -113,6 +128,7 @@ impl View<'_> {
             Tree::Volume(handle) => self.volumes.get(handle).map_or(0, |volume| {
                 if volume.is_node_local { volume.free().min(self.disk.free()) } else { volume.free() }
             }),
+            Tree::SharedMemory => TMPFS_SIZE.saturating_sub(self.pod_files.entry("dev").map_or(0, node_size)),
             _ => self.disk.free(),
         }
     }
@@ -123,6 +139,9 @@ impl View<'_> {
             return Err(Errno::NoSpace);
         }
         let adjust = |total: &mut u64| *total = (*total + after).saturating_sub(before);
+        if self.is_in_memory(tree) {
+            adjust(self.tmpfs_bytes);
+        }
         match tree {
             Tree::Volume(handle) => {
                 let Some(volume) = self.volumes.get_mut(handle) else { return Err(Errno::NotFound) };
@@ -135,6 +154,7 @@ impl View<'_> {
                 adjust(self.layer_bytes);
                 adjust(&mut self.disk.used);
             }
+            Tree::SharedMemory | Tree::Generated => {}
             Tree::Host | Tree::Pod => adjust(&mut self.disk.used),
         }
         Ok(())
@@ -186,8 +206,15 @@ impl View<'_> {
     }
 
     /// Creates `path` from `node`, replacing an existing file.
-    pub fn put_node(&mut self, path: &str, node: Node) -> Result<(), Errno> {
+    pub fn put_node(&mut self, path: &str, mut node: Node) -> Result<(), Errno> {
+        if let Node::File(file) = &mut node {
+            // `cp /dev/null file` makes a plain file.
+            file.meta.mode &= !CHARACTER_DEVICE;
+        }
         let place = self.check_writable(path)?;
+        if self.is_device(&place) {
+            return Ok(());
+        }
         let before = self.length(&place);
         let was_there = u64::from(self.node_at(&place).is_some());
         self.account_bytes(&place.tree, before, node_size(&node))?;

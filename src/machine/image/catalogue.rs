@@ -12,7 +12,7 @@ use super::spec::{FileSpec, ImageSpec};
 use super::stand_in;
 use super::tags::with_tag;
 use crate::cri::ImageInfo;
-use crate::fs::{Content, Directory, File, Meta, Node, path};
+use crate::fs::{Content, Directory, File, Meta, Node, device, path};
 use crate::signal::Signal;
 use podlab_model::from_value;
 
@@ -228,6 +228,7 @@ fn user_id(user: &str) -> u32 {
 /// The file tree of an image: the usual folders, its shell and tools, its programs, its own files.
 fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     let mut root = Directory::default();
+    add(&mut root, "/dev", Node::Directory(device::directory()))?;
     let has_system = spec.shell.is_some() || spec.tools.is_some();
     if has_system {
         add_system(&mut root, spec);
@@ -303,7 +304,8 @@ fn image_tools(spec: &ImageSpec) -> Vec<(&str, Tool)> {
 
 fn add_system(root: &mut Directory, spec: &ImageSpec) {
     let folders = [
-        ("dev", 0o755),
+        ("run", 0o755),
+        ("sys", 0o555),
         ("etc", 0o755),
         ("home", 0o755),
         ("proc", 0o555),
@@ -316,6 +318,8 @@ fn add_system(root: &mut Directory, spec: &ImageSpec) {
         let folder = Node::Directory(Directory::with_mode(mode));
         root.put(&[name], folder).unwrap_or_default();
     }
+    root.put(&["var", "log"], Node::Directory(Directory::default())).unwrap_or_default();
+    root.put(&["var", "run"], Node::Directory(Directory::default())).unwrap_or_default();
     let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
     let passwd = format!("root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n");
     let files: [(&str, String); 2] = [("passwd", passwd), ("group", "root:x:0:\nnogroup:x:65534:\n".into())];

@@ -9,6 +9,22 @@ use super::process::Process;
 /// The period of the scheduler's quota, in microseconds. Source: `QuotaPeriod` of `pkg/kubelet/cm`.
 pub const CFS_PERIOD: u64 = 100_000;
 
+/// The names that [`Kernel::cgroup_file`] knows.
+pub(super) const CGROUP_FILES: [&str; 12] = [
+    "cgroup.controllers",
+    "cgroup.procs",
+    "cpu.max",
+    "cpu.stat",
+    "cpu.weight",
+    "cpuset.cpus.effective",
+    "memory.current",
+    "memory.max",
+    "memory.swap.current",
+    "memory.swap.max",
+    "pids.current",
+    "pids.max",
+];
+
 /// Formats like the kernel: `0-1,4`.
 #[must_use]
 pub fn format_cpu_list(cpus: &[u32]) -> String {
@@ -55,8 +71,9 @@ impl Kernel<'_> {
                 self.cpu_stat(container, used + container.exited_cpu_micros, processes())
             }
             "memory.max" => format!("{}\n", format_limit(config.memory_limit)),
-            "memory.current" => format!("{}\n", container.memory),
+            "memory.current" => format!("{}\n", container.memory + container.tmpfs_bytes),
             "memory.swap.max" | "memory.swap.current" => "0\n".to_owned(),
+            "cgroup.controllers" => "cpuset cpu memory pids\n".to_owned(),
             "pids.max" => "max\n".to_owned(),
             "pids.current" => format!("{}\n", processes().count()),
             "cgroup.procs" => processes().map(|process| format!("{}\n", process.pid)).collect(),

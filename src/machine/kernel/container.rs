@@ -53,6 +53,8 @@ pub struct Container {
     pub process_exits: Vec<ProcessExit>,
     /// Memory in use, in bytes.
     pub memory: u64,
+    /// What it has written to file systems in memory, which counts towards its limit.
+    pub tmpfs_bytes: u64,
     /// CPU time used by processes that have exited.
     pub exited_cpu_micros: u64,
 }
@@ -83,6 +85,11 @@ impl Container {
             started_at: self.started_at,
             exit: self.exit.clone(),
         }
+    }
+
+    #[must_use]
+    pub fn is_over_memory_limit(&self) -> bool {
+        self.config.memory_limit.is_some_and(|limit| self.memory + self.tmpfs_bytes > limit)
     }
 
     /// `STOPSIGNAL`.

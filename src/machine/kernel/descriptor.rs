@@ -7,7 +7,7 @@ use super::Kernel;
 use super::process::{HostPid, WaitReason};
 use crate::cri::{ContainerId, ExecId, LogStream};
 use crate::fs::view::NodeRef;
-use crate::fs::{Errno, View};
+use crate::fs::{Errno, View, device};
 
 /// What Linux lets a pipe hold before the writer waits.
 const PIPE_CAPACITY: usize = 65_536;
@@ -36,6 +36,8 @@ pub enum OpenKind {
     Null,
     /// `/dev/zero`
     Zero,
+    /// `/dev/urandom`, with the state of its generator.
+    Random(u64),
     /// The log of a container.
     Log(ContainerId, LogStream),
     /// The output of an exec.
@@ -169,6 +171,10 @@ impl Kernel<'_> {
         match path {
             "/dev/null" => return Ok(self.open_kind(OpenKind::Null)),
             "/dev/zero" => return Ok(self.open_kind(OpenKind::Zero)),
+            "/dev/random" | "/dev/urandom" => {
+                let seed = self.shared.allocate_id();
+                return Ok(self.open_kind(OpenKind::Random(seed)));
+            }
             "/dev/stdin" => return self.dup_from(opener, 0),
             "/dev/stdout" => return self.dup_from(opener, 1),
             "/dev/stderr" => return self.dup_from(opener, 2),
@@ -180,11 +186,14 @@ impl Kernel<'_> {
         if let Some((target, descriptor)) = self.proc_descriptor(opener, path) {
             return self.dup_from(target, descriptor);
         }
-        if mode == OpenMode::Read
-            && let Some(text) = self.pseudo_file(opener, path)
-        {
-            return Ok(self.open_kind(OpenKind::Text(text.into_bytes().into(), 0)));
+        if let Some(text) = self.pseudo_file(opener, path) {
+            return if mode == OpenMode::Read {
+                Ok(self.open_kind(OpenKind::Text(text.into_bytes().into(), 0)))
+            } else {
+                Err(Errno::ReadOnly)
+            };
         }
+        let (container, path) = self.proc_root(opener, path)?.unwrap_or((container, path));
         let Some(mut view) = self.view(container, user) else { return Err(Errno::NotFound) };
         view.umask = umask;
         apply_open_mode(&mut view, path, mode)?;
@@ -218,6 +227,7 @@ impl Kernel<'_> {
         match &mut open.kind {
             OpenKind::Null => Ok(ReadOutcome::Eof),
             OpenKind::Zero => Ok(ReadOutcome::Zeros),
+            OpenKind::Random(state) => Ok(ReadOutcome::Bytes(device::random_bytes(state, limit))),
             OpenKind::Log(..) | OpenKind::Capture(..) | OpenKind::PipeWrite(_) => Err(Errno::BadDescriptor),
             OpenKind::Text(bytes, offset) => {
                 let end = bytes.len().min(*offset + limit);
@@ -293,7 +303,7 @@ impl Kernel<'_> {
     pub fn write(&mut self, id: OpenId, bytes: &[u8]) -> Result<WriteOutcome, Errno> {
         let open = self.sandbox.open.get_mut(&id).ok_or(Errno::BadDescriptor)?;
         match &mut open.kind {
-            OpenKind::Null | OpenKind::Zero => Ok(WriteOutcome::Bytes(bytes.len())),
+            OpenKind::Null | OpenKind::Zero | OpenKind::Random(_) => Ok(WriteOutcome::Bytes(bytes.len())),
             OpenKind::Text(..) | OpenKind::PipeRead(_) => Err(Errno::BadDescriptor),
             OpenKind::Log(container, stream) => {
                 let (container, stream) = (*container, *stream);

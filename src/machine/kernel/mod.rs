@@ -11,6 +11,7 @@ pub mod descriptor;
 pub mod exec;
 pub mod exit;
 pub mod line_editor;
+pub(crate) mod mount_table;
 pub mod process;
 mod procfs;
 pub mod run;
@@ -60,6 +61,8 @@ impl Kernel<'_> {
             root: &mut container.root,
             base: Arc::clone(&self.root),
             layer_bytes: &mut container.layer_bytes,
+            tmpfs_bytes: &mut container.tmpfs_bytes,
+            generated: None,
             mounts: &container.config.mounts,
             read_only_root: container.config.read_only_root,
             pod_files: &mut self.sandbox.pod_files,

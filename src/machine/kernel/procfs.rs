@@ -1,12 +1,115 @@
 //! Pseudo files generated on read: `/proc` and `/sys/fs/cgroup`.
 //!
-//! **Not modelled.** Folders cannot be listed, and nothing can be written there; files that are not named here do not exist.
+//! **Not modelled.** Nothing can be written there; files that are not named here do not exist.
+
+use std::collections::BTreeMap;
 
 use super::Kernel;
+use super::cgroup::{CGROUP_FILES, format_cpu_list};
+use super::mount_table::mount_table;
 use super::process::{HostPid, Process, ProcessState};
+use crate::cri::{ContainerId, Privileges};
+use crate::fs::{Directory, Errno, Node, View, path};
 use crate::signal::Signal;
 
+const SYSTEM_FILES: [&str; 6] = ["cpuinfo", "loadavg", "meminfo", "mounts", "uptime", "version"];
+const PROCESS_FILES: [&str; 7] = ["cgroup", "cmdline", "comm", "environ", "mounts", "oom_score_adj", "status"];
+/// The defaults of Linux 6.8, with what containerd 2 and kubeadm's nodes change.
+const SYSCTLS: [(&str, &str); 12] = [
+    ("kernel.osrelease", "6.8.0"),
+    ("kernel.ostype", "Linux"),
+    ("kernel.shm_rmid_forced", "0"),
+    ("net.core.somaxconn", "4096"),
+    ("net.ipv4.ip_forward", "1"),
+    ("net.ipv4.ip_local_port_range", "32768\t60999"),
+    ("net.ipv4.ip_unprivileged_port_start", "0"),
+    ("net.ipv4.tcp_fin_timeout", "60"),
+    ("net.ipv4.tcp_keepalive_time", "7200"),
+    ("net.ipv4.tcp_syncookies", "1"),
+    ("vm.max_map_count", "65530"),
+    ("vm.overcommit_memory", "1"),
+];
+
 impl Kernel<'_> {
+    /// The files that a process sees. Generating `/proc` and `/sys` is costly, so they are filled only if one of `paths` or the
+    /// working directory names them.
+    pub fn view_for(&mut self, host: HostPid, paths: &[impl AsRef<str>]) -> Result<View<'_>, Errno> {
+        let process = self.sandbox.processes.get(&host).ok_or(Errno::NoProcess)?;
+        let (container, user, umask) = (process.container.ok_or(Errno::NotFound)?, process.user, process.umask);
+        let is_generated =
+            |path: &str| matches!(path.trim_start_matches(['/', '.']).split('/').next(), Some("proc" | "sys"));
+        let is_needed = is_generated(&process.cwd) || paths.iter().any(|path| is_generated(path.as_ref()));
+        let generated = is_needed.then(|| self.generate_tree(process));
+        self.view(container, user).map(|view| View { umask, generated, ..view }).ok_or(Errno::NotFound)
+    }
+
+    fn generate_tree(&self, reader: &Process) -> Directory {
+        let visible = || self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace);
+        let mut paths = Vec::from(SYSTEM_FILES.map(|name| format!("/proc/{name}")));
+        paths.extend(CGROUP_FILES.map(|name| format!("/sys/fs/cgroup/{name}")));
+        paths.extend(self.sysctls().keys().map(|name| format!("/proc/sys/{}", name.replace('.', "/"))));
+        paths.extend(visible().flat_map(|process| PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid))));
+        let files: Vec<_> =
+            paths.iter().filter_map(|path| Some((path, self.pseudo_file(reader.host, path)?))).collect();
+        let mut tree = Directory::from_files(files.iter().map(|(path, text)| (path.as_str(), text.as_bytes())), 0o444);
+        let mut add = |parts: &[&str], node| tree.put(parts, node).expect("only folders are above it");
+        add(&["proc", "self"], Node::Link(reader.pid.to_string().into()));
+        for process in visible().filter(|process| self.may_inspect(reader, process)) {
+            let root = match process.container.and_then(|id| self.sandbox.containers.get(&id)) {
+                Some(own) if Some(own.id) == reader.container => Node::Link("/".into()),
+                Some(other) => Node::Directory(other.root.clone()),
+                None => continue,
+            };
+            add(&["proc", &process.pid.to_string(), "root"], root);
+        }
+        tree
+    }
+
+    /// The container and the path in it that `/proc/<pid>/root/…` leads to.
+    pub(super) fn proc_root<'p>(
+        &self,
+        reader: HostPid,
+        path: &'p str,
+    ) -> Result<Option<(ContainerId, &'p str)>, Errno> {
+        let Some((pid, rest)) = path.strip_prefix("/proc/").and_then(|path| path.split_once("/root")) else {
+            return Ok(None);
+        };
+        let target = self.proc_process(reader, pid).filter(|_| rest.starts_with('/')).ok_or(Errno::NotFound)?;
+        if !self.may_inspect(self.sandbox.processes.get(&reader).ok_or(Errno::NoProcess)?, target) {
+            return Err(Errno::Denied);
+        }
+        Ok(target.container.map(|container| (container, rest)))
+    }
+
+    /// Source: ptrace(2), "Ptrace access mode checking".
+    fn may_inspect(&self, reader: &Process, target: &Process) -> bool {
+        reader.user == target.user || self.is_capable(reader.host, "SYS_PTRACE")
+    }
+
+    #[must_use]
+    pub fn privileges(&self, host: HostPid) -> Privileges {
+        let container =
+            self.sandbox.processes.get(&host).and_then(|process| self.sandbox.containers.get(&process.container?));
+        container.map(|container| container.config.privileges).unwrap_or_default()
+    }
+
+    /// Only root has effective capabilities.
+    #[must_use]
+    pub fn is_capable(&self, host: HostPid, capability: &str) -> bool {
+        self.sandbox.processes.get(&host).is_some_and(|process| process.user == 0)
+            && self.privileges(host).has(capability)
+    }
+
+    /// The kernel parameters as the Pod sees them.
+    #[must_use]
+    pub fn sysctls(&self) -> BTreeMap<&str, &str> {
+        let config = &self.sandbox.config;
+        let mut all = BTreeMap::from(SYSCTLS);
+        all.insert("kernel.hostname", &config.hostname);
+        all.extend(config.sysctls.iter().map(|(name, value)| (name.as_str(), value.as_str())));
+        all
+    }
+
     /// The text of such a file as a process sees it; `None` when the path is none of them.
     #[must_use]
     pub fn pseudo_file(&self, reader: HostPid, path: &str) -> Option<String> {
@@ -15,6 +118,12 @@ impl Kernel<'_> {
             return self.cgroup_file(self.sandbox.containers.get(&process.container?)?, name);
         }
         let path = path.strip_prefix("/proc/")?;
+        if let Some(name) = path.strip_prefix("sys/") {
+            return self.sysctls().get(name.replace('/', ".").as_str()).map(|value| format!("{value}\n"));
+        }
+        if path == "mounts" {
+            return self.process_file(process, path);
+        }
         if let Some((pid, name)) = path.split_once('/') {
             let target = self.proc_process(reader, pid)?;
             return self.process_file(target, name);
@@ -50,16 +159,32 @@ impl Kernel<'_> {
     }
 
     fn process_file(&self, process: &Process, name: &str) -> Option<String> {
-        let comm = process.argv.first().map_or("", |name| crate::fs::path::base_name(name));
+        let comm = process.argv.first().map_or("", |name| path::base_name(name));
         Some(match name {
             "cmdline" if !process.is_alive() => String::new(),
             "cmdline" => process.argv.iter().map(|arg| format!("{arg}\0")).collect(),
             "comm" => format!("{comm}\n"),
             "environ" => process.env.iter().map(|(name, value)| format!("{name}={value}\0")).collect(),
             "cgroup" => "0::/\n".to_owned(),
-            "status" => self.status_file(process, comm),
+            "mounts" => mount_table(process.host, self)
+                .iter()
+                .map(|it| format!("{} {} {} {} 0 0\n", it.device, it.target, it.kind, it.options))
+                .collect(),
+            "oom_score_adj" => format!("{}\n", self.sandbox.containers.get(&process.container?)?.config.oom_score_adj),
+            "status" => self.status_file(process, comm) + &self.status_limits(process),
             _ => return None,
         })
+    }
+
+    /// The end of `/proc/<pid>/status`: what the process may do, and on which processors.
+    fn status_limits(&self, process: &Process) -> String {
+        let Privileges { capabilities, no_new_privileges } = self.privileges(process.host);
+        let effective = if process.user == 0 { capabilities } else { 0 };
+        let sets = [("Inh", 0), ("Prm", effective), ("Eff", effective), ("Bnd", capabilities), ("Amb", 0)];
+        let sets = sets.map(|(name, bits)| format!("Cap{name}:\t{bits:016x}\n")).concat();
+        let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
+        let cpus = format_cpu_list(&container.map(|container| self.effective_cpus(container)).unwrap_or_default());
+        format!("{sets}NoNewPrivs:\t{}\nCpus_allowed_list:\t{cpus}\n", u8::from(no_new_privileges))
     }
 
     /// `/proc/<pid>/status`: `SigCgt` says which signals it has a handler for.

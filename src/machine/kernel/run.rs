@@ -54,6 +54,11 @@ impl Kernel<'_> {
             if matches!(process.body, Body::Running) {
                 process.body = body;
             }
+            let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
+            if container.is_some_and(|it| it.tmpfs_bytes > 0 && it.is_over_memory_limit()) {
+                self.oom_kill(host);
+                return;
+            }
             match step {
                 Step::Exec => {
                     if let Some(until) = self.charge_cpu(host, EXEC_COST) {
@@ -97,7 +102,7 @@ impl Kernel<'_> {
         let (cause, Some(id)) = (process.cause, process.container) else { return false };
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return false };
         container.memory = (container.memory + bytes).saturating_sub(before);
-        let is_over = container.config.memory_limit.is_some_and(|limit| container.memory > limit);
+        let is_over = container.is_over_memory_limit();
         if is_over {
             // cgroup v2 with memory.oom.group: the whole container goes at once.
             self.exit_container(id, ExitStatus::OomKilled, cause);

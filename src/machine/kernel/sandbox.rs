@@ -49,7 +49,7 @@ pub struct Sandbox {
     pub pending_requests: VecMap<OutgoingId, PendingRequest>,
     /// Commands run by exec.
     pub execs: VecMap<ExecId, Session>,
-    /// `/etc/hosts`, `/etc/hostname` and `/etc/resolv.conf`, generated lazily.
+    /// `/dev/shm`, `/etc/hosts`, `/etc/hostname` and `/etc/resolv.conf`, generated lazily.
     pub pod_files: Directory,
 }
 
@@ -109,6 +109,7 @@ impl Sandbox {
             ("hostname", format!("{}\n", self.config.hostname)),
             ("resolv.conf", self.resolv_conf()),
         ];
+        self.pod_files.put(&["dev", "shm"], Node::Directory(Directory::with_mode(0o1777))).unwrap_or_default();
         for (name, text) in files {
             self.pod_files.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
         }

@@ -8,7 +8,7 @@ use crate::cri::{
     Cgroup, ContainerConfig, ContainerId, ContainerState, ContainerStatus, ExecConfig, ExecId, LogLine, MachineEvent,
     MachineEventKind, MountSource, ProcessInfo, RuntimeError, SandboxId, SignalRecord, SignalSender,
 };
-use crate::fs::path;
+use crate::fs::{File, Node, path};
 use crate::image::Image;
 use crate::image::catalogue::DEFAULT_PATH;
 use crate::kernel::container::{Container, Environment, Log};
@@ -52,10 +52,16 @@ impl Machine {
         let holder = self.sandboxes.get_mut(&sandbox).ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
         let holder = Arc::make_mut(holder);
         let env = environment(&config, &image, &holder.config.hostname);
+        let mut root = image.root.clone();
+        if let Some(file) = config.termination_message_path.as_deref().filter(|file| *file != "/dev/termination-log") {
+            // The kubelet mounts a file there that every user may write.
+            let made = root.put(&path::parts("/", file), Node::File(File::new("", 0o666)));
+            made.map_err(|error| RuntimeError::Mount(format!("{file}: {error}")))?;
+        }
         let container = Container {
             id,
             sandbox,
-            root: image.root.clone(),
+            root,
             argv: argv.into(),
             env,
             config: Arc::new(config),
@@ -71,6 +77,7 @@ impl Machine {
             signal_records: Vec::new(),
             process_exits: Vec::new(),
             memory: 0,
+            tmpfs_bytes: 0,
             exited_cpu_micros: 0,
         };
         holder.containers.insert(id, container);
@@ -200,7 +207,7 @@ impl Machine {
         let file = container.config.termination_message_path.as_deref().unwrap_or("/dev/termination-log");
         let parts = path::parts("/", file);
         let bytes = match container.root.get(&parts) {
-            Some(crate::fs::Node::File(file)) => file.bytes(),
+            Some(Node::File(file)) => file.bytes(),
             _ => return String::new(),
         };
         String::from_utf8_lossy(&bytes[bytes.len().saturating_sub(TERMINATION_MESSAGE_MAX)..]).into_owned()

@@ -330,8 +330,8 @@ impl Expander<'_, '_> {
             return None;
         }
         let process = self.kernel.sandbox.processes.get(&self.host)?;
-        let (container, user, cwd) = (process.container?, process.user, Arc::clone(&process.cwd));
-        let view = self.kernel.view(container, user)?;
+        let cwd = Arc::clone(&process.cwd);
+        let view = self.kernel.view_for(self.host, &[&field.pattern]).ok()?;
         let found = expand_path(&view, &cwd, &field.pattern);
         (!found.is_empty()).then_some(found)
     }

@@ -170,9 +170,7 @@ fn save(file: &str, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Res
     let (container, user, cwd) = (process.container.ok_or("no container")?, process.user, Arc::clone(&process.cwd));
     let mut view = kernel.view(container, user).ok_or("no files")?;
     let full = path::absolute(&cwd, file);
-    if full == "/dev/null" {
-        return Ok(0);
-    }
+
     let written = view.truncate(&full).and_then(|()| view.write(&full, None, bytes));
     written.map(|_| 0).map_err(|error| format!("can't open '{file}': {error}"))
 }

@@ -122,9 +122,9 @@ impl Shell {
             },
         };
         let Some(process) = kernel.sandbox.processes.get(&host) else { return Outcome::status(1) };
-        let (container, user, cwd) = (process.container, process.user, process.cwd.clone());
+        let cwd = process.cwd.clone();
         let next = path::absolute(&cwd, &target);
-        let Some(view) = container.and_then(|container| kernel.view(container, user)) else {
+        let Ok(view) = kernel.view_for(host, &[&next]) else {
             return Outcome::status(1);
         };
         let failure = match view.find(&next) {

@@ -1,0 +1,50 @@
+//! The Linux capabilities of a container.
+
+/// By bit number. Source: `linux/capability.h`.
+const NAMES: &str = "CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE \
+    NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT \
+    SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP \
+    MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE";
+const ALL: u64 = (1 << 41) - 1;
+/// Source: containerd, `defaultUnixCaps`.
+const DEFAULT: u64 = 0xa804_25fb;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Privileges {
+    /// The bounding set, which is also the effective set of root.
+    pub capabilities: u64,
+    /// `allowPrivilegeEscalation: false`
+    pub no_new_privileges: bool,
+}
+
+impl Default for Privileges {
+    fn default() -> Self {
+        Self { capabilities: DEFAULT, no_new_privileges: false }
+    }
+}
+
+impl Privileges {
+    /// `ALL` applies before single names. Source: containerd, `WithCapabilities`.
+    #[must_use]
+    pub fn new(is_privileged: bool, add: &[String], drop: &[String], no_new_privileges: bool) -> Self {
+        let has_all = |names: &[String]| names.iter().any(|name| name.eq_ignore_ascii_case("ALL"));
+        let mask = |names: &[String]| names.iter().fold(0, |mask, name| mask | bit(name));
+        let base = if has_all(drop) {
+            0
+        } else if has_all(add) {
+            ALL
+        } else {
+            DEFAULT
+        };
+        Self { capabilities: if is_privileged { ALL } else { (base | mask(add)) & !mask(drop) }, no_new_privileges }
+    }
+
+    #[must_use]
+    pub fn has(self, capability: &str) -> bool {
+        self.capabilities & bit(capability) != 0
+    }
+}
+
+fn bit(name: &str) -> u64 {
+    NAMES.split(' ').position(|known| known.eq_ignore_ascii_case(name)).map_or(0, |number| 1 << number)
+}
