@@ -18,6 +18,15 @@ fn addresses(context: &Context<'_, '_>) -> Option<(Ipv4Addr, Ipv4Addr)> {
 pub fn ip(context: &mut Context<'_, '_>) -> i32 {
     let (letters, operands) = context.options();
     let object = operands.first().copied().unwrap_or("help");
+    if let Some(&("add" | "del" | "delete" | "set" | "replace" | "flush")) = operands.get(1) {
+        if context.kernel.is_capable(context.host, "NET_ADMIN") {
+            context.print_error("podlab does not model changes to the network; nothing was changed");
+            return 0;
+        }
+        let prefix = if context.flavour == Flavour::Gnu { "" } else { "ip: " };
+        context.err.extend_from_slice(format!("{prefix}RTNETLINK answers: Operation not permitted\n").as_bytes());
+        return 2;
+    }
     if !object.is_empty() && "address".starts_with(object) {
         return if letters.contains("br") { print_brief(context) } else { print_links(context, true) };
     }

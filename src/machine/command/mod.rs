@@ -38,6 +38,7 @@ pub mod run;
 pub mod sed_in_place;
 pub mod stat;
 mod stdio;
+pub mod sysctl;
 pub mod system_info;
 pub mod tar;
 pub mod test;
@@ -188,6 +189,7 @@ pub fn run_immediate(context: &mut Context<'_, '_>) -> Option<i32> {
         "ss" => netstat::ss(context),
         "netstat" => netstat::netstat(context),
         "ip" => ip::ip(context),
+        "sysctl" => sysctl::sysctl(context),
         "stat" => stat::stat(context),
         "du" => du::du(context),
         "ls" => ls::ls(context),

@@ -130,8 +130,8 @@ const COMMON: &[&str] = &[
 
 /// Additional tools in busybox.
 const BUSYBOX: &[&str] = &[
-    "free", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep", "pidof", "ping", "pkill", "ps", "top",
-    "wget",
+    "free", "hexdump", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep", "pidof", "ping", "pkill", "ps",
+    "sysctl", "top", "wget",
 ];
 
 /// Additional tools in a slim GNU image.

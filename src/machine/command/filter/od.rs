@@ -1,4 +1,4 @@
-//! `od`: dumps bytes as characters, hexadecimal or octal.
+//! `od` and `hexdump`: dump bytes as characters, hexadecimal or octal.
 //!
 //! **Not modelled.** Formats other than `-c`, `-t x1` and the default, two-byte octal words.
 
@@ -14,6 +14,10 @@ enum Format {
     Hexadecimal,
     /// Two-byte little-endian words.
     Octal,
+    /// The default of `hexdump`.
+    HexadecimalWords,
+    /// `hexdump -C`
+    Canonical,
 }
 
 #[derive(Clone, Debug)]
@@ -35,6 +39,17 @@ impl Od {
             None => Format::Octal,
         };
         Ok(Self { format, shows_offsets: base != Some("n"), bytes: Vec::new() })
+    }
+
+    /// # Errors
+    /// Options that are not modelled.
+    pub fn hexdump(letters: &str) -> Result<Self, String> {
+        let format = match letters {
+            "" => Format::HexadecimalWords,
+            "C" => Format::Canonical,
+            other => return Err(format!("podlab does not model -{other}")),
+        };
+        Ok(Self { format, shows_offsets: true, bytes: Vec::new() })
     }
 
     pub fn feed(&mut self, bytes: &[u8]) {
@@ -69,7 +84,12 @@ impl Od {
 
     fn write_offset(&self, at: usize, text: &mut String) {
         if self.shows_offsets {
-            write!(text, "{at:07o}").unwrap_or_default();
+            match self.format {
+                Format::Canonical => write!(text, "{at:08x}"),
+                Format::HexadecimalWords => write!(text, "{at:07x}"),
+                _ => write!(text, "{at:07o}"),
+            }
+            .unwrap_or_default();
         }
     }
 
@@ -79,6 +99,18 @@ impl Od {
                 row.iter().for_each(|byte| write!(text, " {:>3}", escape_byte(*byte)).unwrap_or_default())
             }
             Format::Hexadecimal => row.iter().for_each(|byte| write!(text, " {byte:02x}").unwrap_or_default()),
+            Format::HexadecimalWords => {
+                let words: String =
+                    row.chunks(2).map(|pair| format!(" {:02x}{:02x}", pair.get(1).unwrap_or(&0), pair[0])).collect();
+                write!(text, "{words:<40}").unwrap_or_default();
+            }
+            Format::Canonical => {
+                let halves: Vec<String> =
+                    row.chunks(8).map(|half| half.iter().map(|byte| format!(" {byte:02x}")).collect()).collect();
+                let shown: String =
+                    row.iter().map(|byte| if (b' '..=b'~').contains(byte) { char::from(*byte) } else { '.' }).collect();
+                write!(text, " {:<49}  |{shown}|", halves.join(" ")).unwrap_or_default();
+            }
             Format::Octal => {
                 for pair in row.chunks(2) {
                     let word = u16::from(pair[0]) | u16::from(pair.get(1).copied().unwrap_or(0)) << 8;

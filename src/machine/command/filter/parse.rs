@@ -96,6 +96,7 @@ pub fn parse_filter(argv: &[String], flavour: Flavour) -> Result<Option<FilterCo
             Filter::Grep(Grep::new(&arguments, &mut files)?)
         }
         "wc" => Filter::Wc(Wc::new(&arguments.letters, flavour)),
+        "hexdump" => Filter::Od(Od::hexdump(&arguments.letters)?),
         "od" => {
             Filter::Od(Od::new(&arguments.letters, arguments.value('t').as_deref(), arguments.value('A').as_deref())?)
         }
