@@ -59,7 +59,7 @@
   extraTools: [curl]
   programs:
   - {path: /usr/local/bin/irb, log: [{text: "podlab does not read Ruby", stderr: true}], ends: {after: 200ms, exit: 1}}
-  - {path: /usr/local/bin/ruby, log: [{text: "podlab does not read Ruby", stderr: true}], ends: {after: 50ms, exit: 1}}
+  - {path: /usr/local/bin/ruby, subcommands: {-e: {builtin: ruby, signals: {TERM: {exit: 143}}}}, log: [{text: "podlab does not read Ruby", stderr: true}], ends: {after: 50ms, exit: 1}}
 
 - name: eclipse-temurin
   about: Java on Ubuntu.

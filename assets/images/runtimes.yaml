@@ -46,6 +46,7 @@
   programs:
   - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true}
   - path: /usr/local/bin/node
+    subcommands: {-e: {builtin: node, memory: {start: 12Mi}}}
     listen:
     - {port: "${env:PORT:-3000}", after: 400ms, routes: [{path: "*", body: "hello from ${hostname}\n", latency: 10ms}]}
     log: [{text: "listening on ${env:PORT:-3000}", after: 400ms}]
@@ -75,6 +76,7 @@
   tags: ["3.8", "3.9", "3.10", "3.11", "3.12", "3.13", "3.9-slim", "3.10-slim", "3.11-slim", "3.12-slim", "3.13-slim", "3.12-alpine", "3.13-alpine", slim, alpine, "3", latest]
   versions: ["2.7.0-18", "3.3-14.0-25"]
   variants: [alpine, debian, slim]
+  links: {/usr/local/bin/python: python3}
   size: 145000000
   cmd: [python3]
   shell: dash
@@ -82,6 +84,7 @@
   tools: gnu
   programs:
   - path: /usr/local/bin/python3
+    subcommands: {-c: {builtin: python, memory: {start: 8Mi}, signals: {INT: {log: [KeyboardInterrupt], exit: 130}}}}
     listen:
     - {port: "${env:PORT:-8000}", after: 300ms, routes: [{path: "*", body: "hello from ${hostname}\n", latency: 15ms}]}
     log: [{text: "Serving HTTP on 0.0.0.0 port ${env:PORT:-8000} ...", after: 300ms}]

@@ -5,6 +5,7 @@
 mod agnhost;
 mod calls;
 mod file_server;
+mod script;
 
 use std::fmt::Debug;
 
@@ -31,6 +32,12 @@ pub enum BuiltinKind {
     Agnhost,
     /// Serves the files of the container, and lists its folders.
     FileServer,
+    /// `python -c`, for short scripts.
+    Python,
+    /// `node -e`, for short scripts.
+    Node,
+    /// `ruby -e`, for short scripts.
+    Ruby,
 }
 
 /// When to run again, or as `Err` the exit code.
@@ -80,6 +87,7 @@ impl BuiltinKind {
         match self {
             Self::Agnhost => agnhost::start(ctx),
             Self::FileServer => Ok(Box::new(file_server::FileServer)),
+            Self::Python | Self::Node | Self::Ruby => script::start(self, ctx),
         }
     }
 }

@@ -1,0 +1,100 @@
+//! `python -c`, `node -e` and `ruby -e`, as far as examples of Jobs use them: printing, sleeping, exit codes, variables of the
+//! environment, whole numbers and strings, and in Python `if`, `while` and `for … in range`. Any other script says so and fails.
+
+mod compile;
+mod expression;
+mod lexer;
+
+use std::sync::Arc;
+
+use self::compile::Instruction;
+use self::expression::{Datum, Variables};
+use super::BuiltinKind;
+use super::{Builtin, Next, Started, fail, not_modelled};
+use crate::data::context::ServerContext;
+use crate::image::spec::parse_duration;
+use podlab_engine::{SimDuration, SimTime};
+
+/// A script that never sleeps runs this many instructions in each [`SLICE`]; podlab's own limit, so that time passes.
+const SLICE_INSTRUCTIONS: usize = 1_000;
+const SLICE: SimDuration = SimDuration::from_millis(100);
+
+#[derive(Clone, Debug)]
+struct Script {
+    language: BuiltinKind,
+    instructions: Arc<[Instruction]>,
+    next: usize,
+    variables: Variables,
+    due: SimTime,
+}
+
+pub(super) fn start(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> Started {
+    let argv = ctx.argv();
+    let source = argv.iter().skip_while(|arg| *arg != "-c" && *arg != "-e").nth(1);
+    let instructions =
+        source.and_then(|source| compile::compile(source, language)).ok_or_else(|| unsupported(language, ctx))?;
+    Ok(Box::new(Script {
+        language,
+        instructions: instructions.into(),
+        next: 0,
+        variables: Variables::new(),
+        due: ctx.now(),
+    }))
+}
+
+fn unsupported(language: BuiltinKind, ctx: &mut ServerContext<'_, '_>) -> i32 {
+    not_modelled(
+        &format!(
+            "this script needs more of {language:?} than is modelled: printing, sleeping, exiting, the environment, whole numbers and strings."
+        ),
+        ctx,
+    )
+}
+
+impl Builtin for Script {
+    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+        let instructions = Arc::clone(&self.instructions);
+        for _ in 0..SLICE_INSTRUCTIONS {
+            if ctx.now() < self.due {
+                return Ok(Some(self.due));
+            }
+            let instruction = instructions.get(self.next).ok_or(0)?;
+            self.next += 1;
+            self.execute(instruction, ctx).ok_or_else(|| unsupported(self.language, ctx))??;
+        }
+        self.due = self.due.max(ctx.now() + SLICE);
+        Ok(Some(self.due))
+    }
+}
+
+impl Script {
+    /// `None` if a value cannot be computed; `Err` holds the exit code.
+    fn execute(&mut self, instruction: &Instruction, ctx: &mut ServerContext<'_, '_>) -> Option<Result<(), i32>> {
+        let (env, language) = (ctx.env(), self.language);
+        let value = |expression: &expression::Expression| expression.evaluate(&self.variables, &env, language);
+        match instruction {
+            Instruction::Print(arguments) => {
+                let texts: Option<Vec<_>> = arguments.iter().map(|it| Some(value(it)?.show(language))).collect();
+                ctx.println(&texts?.join(if language == BuiltinKind::Ruby { "\n" } else { " " }));
+            }
+            Instruction::Sleep(amount, unit) => {
+                self.due = ctx.now() + parse_duration(&(value(amount)?.show(language) + unit))?
+            }
+            Instruction::Exit(code) => {
+                return Some(Err(match value(code)? {
+                    Datum::Number(code) => (code & 0xff) as i32,
+                    Datum::Nothing => 0,
+                    Datum::Text(message) if language == BuiltinKind::Python => fail(&message, ctx),
+                    _ => return None,
+                }));
+            }
+            Instruction::Assign(name, expression) => {
+                let datum = value(expression)?;
+                self.variables.insert(name.clone(), datum);
+            }
+            Instruction::JumpUnless(condition, _) if value(condition)?.is_true() => {}
+            Instruction::JumpUnless(_, target) | Instruction::Jump(target) => self.next = *target,
+        }
+        Some(Ok(()))
+    }
+}
