@@ -12,11 +12,15 @@
   bash: true
   tools: gnu
   extraTools: [curl]
-  files: {/usr/share/nginx/html/index.html: "<html><head><title>Welcome to nginx!</title></head><body><h1>Welcome to nginx!</h1></body></html>\n"}
+  files:
+    /usr/share/nginx/html/index.html: "<html><head><title>Welcome to nginx!</title></head><body><h1>Welcome to nginx!</h1></body></html>\n"
+    /etc/nginx/mime.types: "types {}\n"
+    /etc/nginx/nginx.conf: "events {}\nhttp {\n    include /etc/nginx/conf.d/*.conf;\n}\n"
+    /etc/nginx/conf.d/default.conf: "server {\n    listen 80;\n    root /usr/share/nginx/html;\n}\n"
+  rootDirectories: [/var/cache/nginx]
   programs:
   - path: /usr/sbin/nginx
-    requestLog: '${from} - - "${method} ${path} HTTP/1.1" ${status}'
-    listen: [{port: 80, after: 50ms, documentRoot: /usr/share/nginx/html}]
+    builtin: nginx
     memory: {start: 6Mi, perRequest: 64Ki}
     cpu: {perRequest: 300us}
     signals: {TERM: {exit: 0, after: 20ms}, QUIT: {exit: 0, after: 20ms, drain: true}}
@@ -438,11 +442,15 @@
   bash: true
   tools: gnu
   extraTools: [curl]
-  files: {/usr/share/nginx/html/index.html: "<html><head><title>Welcome to nginx!</title></head><body><h1>Welcome to nginx!</h1></body></html>\n"}
+  files:
+    /usr/share/nginx/html/index.html: "<html><head><title>Welcome to nginx!</title></head><body><h1>Welcome to nginx!</h1></body></html>\n"
+    /etc/nginx/mime.types: "types {}\n"
+    /etc/nginx/nginx.conf: "pid /tmp/nginx.pid;\nevents {}\nhttp {\n    client_body_temp_path /tmp/client_temp;\n    proxy_temp_path /tmp/proxy_temp;\n    fastcgi_temp_path /tmp/fastcgi_temp;\n    uwsgi_temp_path /tmp/uwsgi_temp;\n    scgi_temp_path /tmp/scgi_temp;\n    include /etc/nginx/conf.d/*.conf;\n}\n"
+    /etc/nginx/conf.d/default.conf: "server {\n    listen 8080;\n    root /usr/share/nginx/html;\n}\n"
+  directories: [/var/cache/nginx]
   programs:
   - path: /usr/sbin/nginx
-    requestLog: '${from} - - "${method} ${path} HTTP/1.1" ${status}'
-    listen: [{port: 8080, after: 50ms, documentRoot: /usr/share/nginx/html}]
+    builtin: nginx
     memory: {start: 6Mi, perRequest: 64Ki}
     signals: {TERM: {exit: 0, after: 20ms}, QUIT: {exit: 0, after: 20ms, drain: true}}
 

@@ -39,19 +39,41 @@
       <p><em>Thank you for using nginx.</em></p>
       </body>
       </html>
-    /etc/nginx/nginx.conf: "user  nginx;\nworker_processes  auto;\n"
+    /usr/share/nginx/html/50x.html: "<html><head><title>Error</title></head><body><h1>An error occurred.</h1></body></html>\n"
+    /etc/nginx/mime.types: "types {\n    text/html  html;\n}\n"
+    /etc/nginx/fastcgi_params: ""
+    /etc/nginx/nginx.conf: |
+      user  nginx;
+      worker_processes  auto;
+      pid  /run/nginx.pid;
+
+      events {
+          worker_connections  1024;
+      }
+
+      http {
+          access_log  /var/log/nginx/access.log;
+          include  /etc/nginx/conf.d/*.conf;
+      }
+    /etc/nginx/conf.d/default.conf: |
+      server {
+          listen       80;
+          server_name  localhost;
+
+          location / {
+              root   /usr/share/nginx/html;
+              index  index.html index.htm;
+          }
+      }
+  rootDirectories: [/var/cache/nginx]
+  links: {/var/log/nginx/access.log: /dev/stdout, /var/log/nginx/error.log: /dev/stderr}
   programs:
   - path: /docker-entrypoint.sh
     log:
     - {text: "/docker-entrypoint.sh: Configuration complete; ready for start up"}
     thenArguments: true
   - path: /usr/sbin/nginx
-    log:
-    - {text: "[notice] 1#1: nginx/${env:NGINX_VERSION}", stderr: true}
-    - {text: "[notice] 1#1: start worker processes", stderr: true}
-    requestLog: '${from} - - "${method} ${path} HTTP/1.1" ${status}'
-    listen:
-    - {port: 80, after: 50ms, documentRoot: /usr/share/nginx/html}
+    builtin: nginx
     memory: {start: 6Mi, perRequest: 64Ki}
     cpu: {idle: "0", perRequest: 300us}
     signals:

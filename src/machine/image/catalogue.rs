@@ -268,6 +268,9 @@ fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     for (path, target) in &spec.links {
         add(&mut root, path, Node::Link(target.as_str().into()))?;
     }
+    for path in &spec.root_directories {
+        add(&mut root, path, Node::Directory(Directory::default()))?;
+    }
     for path in &spec.directories {
         add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
     }

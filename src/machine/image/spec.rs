@@ -80,6 +80,9 @@ pub struct ImageSpec {
     pub links: BTreeMap<String, String>,
     /// Folders by path, empty, writable by all.
     pub directories: Vec<String>,
+    /// Folders by path, empty, writable by root alone.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub root_directories: Vec<String>,
     /// What the image's own programs do.
     pub programs: Vec<ProgramSpec>,
 }

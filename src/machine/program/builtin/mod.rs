@@ -5,6 +5,7 @@
 mod agnhost;
 mod calls;
 mod file_server;
+mod nginx;
 mod script;
 
 use std::fmt::Debug;
@@ -38,6 +39,8 @@ pub enum BuiltinKind {
     Node,
     /// `ruby -e`, for short scripts.
     Ruby,
+    /// nginx, which reads `/etc/nginx/nginx.conf`.
+    Nginx,
 }
 
 /// When to run again, or as `Err` the exit code.
@@ -88,6 +91,7 @@ impl BuiltinKind {
             Self::Agnhost => agnhost::start(ctx),
             Self::FileServer => Ok(Box::new(file_server::FileServer)),
             Self::Python | Self::Node | Self::Ruby => script::start(self, ctx),
+            Self::Nginx => Ok(nginx::start()),
         }
     }
 }
