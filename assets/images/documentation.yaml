@@ -481,3 +481,68 @@
     memory: {start: 14Mi}
     cpu: {idle: 1m, perRequest: 300us}
     signals: {TERM: {log: ['{"level":"info","msg":"Shutting down HTTP/HTTPS server"}'], exit: 0, after: 3s, drain: true}}
+
+- name: radial/busyboxplus
+  about: An old busybox with curl, in the tutorial about connecting applications.
+  tags: [curl, latest]
+  size: 4200000
+  cmd: [/bin/sh]
+  shell: ash
+  tools: busybox
+  busyboxVersion: "1.22"
+  extraTools: [curl]
+
+- name: bprashanth/nginxhttps
+  about: An nginx with TLS, in the same tutorial; its certificate comes from a Secret.
+  tags: ["1.0"]
+  size: 53000000
+  cmd: [nginx, -g, daemon off;]
+  expose: [80, 443]
+  files:
+    /usr/share/nginx/html/index.html: "<html><head><title>Welcome to nginx!</title></head><body><h1>Welcome to nginx!</h1></body></html>\n"
+    /etc/nginx/mime.types: "types {}\n"
+    /etc/nginx/nginx.conf: "events {}\nhttp {\n    include /etc/nginx/conf.d/*.conf;\n}\n"
+    /etc/nginx/conf.d/default.conf: "server {\n    listen 80;\n    listen 443 ssl;\n    ssl_certificate /etc/nginx/ssl/nginx.crt;\n    root /usr/share/nginx/html;\n}\n"
+  shell: dash
+  bash: true
+  tools: gnu
+  rootDirectories: [/var/cache/nginx]
+  programs:
+  - path: /usr/sbin/nginx
+    builtin: nginx
+    memory: {start: 6Mi}
+    signals: {TERM: {exit: 0, after: 20ms}, QUIT: {exit: 0, after: 20ms, drain: true}, HUP: {}}
+    subcommands: {-s: {tells: {signals: {quit: QUIT, stop: TERM, reload: HUP}}}}
+
+- name: gcr.io/google-samples/hello-frontend
+  about: The frontend of the page about frontends and backends; it passes requests to the Service hello.
+  tags: ["1.0"]
+  size: 71000000
+  cmd: [nginx, -g, daemon off;]
+  expose: [80]
+  files:
+    /etc/nginx/mime.types: "types {}\n"
+    /etc/nginx/nginx.conf: "events {}\nhttp {\n    include /etc/nginx/conf.d/*.conf;\n}\n"
+    /etc/nginx/conf.d/default.conf: "server {\n    listen 80;\n    location / { proxy_pass http://hello; }\n}\n"
+  shell: dash
+  bash: true
+  tools: gnu
+  rootDirectories: [/var/cache/nginx]
+  programs:
+  - path: /usr/sbin/nginx
+    builtin: nginx
+    memory: {start: 6Mi}
+    signals: {TERM: {exit: 0, after: 20ms}, QUIT: {exit: 0, after: 20ms, drain: true}, HUP: {}}
+    subcommands: {-s: {tells: {signals: {quit: QUIT, stop: TERM, reload: HUP}}}}
+
+- name: alpine/socat
+  about: Passes TCP connections on to another server.
+  tags: [latest]
+  versions: ["1.0-8.0-5.0-4"]
+  variants: [r]
+  size: 4400000
+  entrypoint: [socat]
+  shell: ash
+  tools: busybox
+  programs:
+  - {path: /usr/bin/socat, builtin: socat, memory: {start: 1Mi}, signals: {TERM: {exit: 143}}}

@@ -3,6 +3,8 @@
   about: The Kubernetes test image; its first argument says what it is.
   tags: ["2.39", "2.40", "2.43", "2.45", "2.47", "2.53"]
   versions: ["2.1-66.0-2"]
+  # The real image has these for porter; test-webserver serves them to probes.
+  files: {/localhost.crt: "podlab has no certificate here\n", /localhost.key: "podlab has no key here\n"}
   size: 52000000
   entrypoint: [/agnhost]
   cmd: [pause]
@@ -135,3 +137,73 @@
     - {text: "Allocated \"${arg:mem-total:-0}\" memory", stderr: true, after: 10ms}
     memory: {start: 4Mi, growTo: "${arg:mem-total:-4Mi}", over: 1s}
     cpu: {idle: "${arg:cpus:-0}"}
+
+- name: registry.k8s.io/e2e-test-images/nautilus
+  about: Serves the name of a picture, in the tests of kubectl.
+  tags: ["1.7"]
+  versions: ["1.0-8"]
+  size: 49000000
+  entrypoint: [/agnhost, test-webserver]
+  shell: ash
+  tools: busybox
+  files: {/data.json: "{\n  \"image\": \"nautilus.jpg\"\n}\n"}
+  programs:
+  - {path: /agnhost, builtin: fileServer, listen: [{port: 80, after: 10ms}], signals: {TERM: {exit: 2}}}
+
+- name: registry.k8s.io/e2e-test-images/kitten
+  about: Serves the name of a picture, in the tests of kubectl.
+  tags: ["1.7"]
+  versions: ["1.0-8"]
+  size: 49000000
+  entrypoint: [/agnhost, test-webserver]
+  shell: ash
+  tools: busybox
+  files: {/data.json: "{\n  \"image\": \"kitten.jpg\"\n}\n"}
+  programs:
+  - {path: /agnhost, builtin: fileServer, listen: [{port: 80, after: 10ms}], signals: {TERM: {exit: 2}}}
+
+- name: registry.k8s.io/e2e-test-images/glibc-dns-testing
+  about: DNS tools with the resolver of glibc.
+  tags: ["2.0.0"]
+  versions: ["2.0-1.0-1"]
+  size: 60000000
+  cmd: [bash]
+  shell: dash
+  bash: true
+  tools: gnu
+  extraTools: [dig, host, nslookup]
+
+- name: registry.k8s.io/e2e-test-images/nonewprivs
+  about: Is setuid root and prints the user that it gets.
+  tags: ["1.3"]
+  versions: ["1.0-4"]
+  size: 3200000
+  cmd: [/usr/local/bin/nnp]
+  shell: ash
+  tools: busybox
+  programs:
+  - {path: /usr/local/bin/nnp, builtin: noNewPrivs}
+
+- name: registry.k8s.io/e2e-test-images/httpd
+  about: The Apache of the Kubernetes tests.
+  tags: ["2.4.38-4", "2.4.39-4"]
+  size: 41000000
+  cmd: [httpd-foreground]
+  workingDir: /usr/local/apache2
+  shell: ash
+  tools: busybox
+  files: {/usr/local/apache2/htdocs/index.html: "<html><body><h1>It works!</h1></body></html>\n"}
+  programs:
+  - {path: /usr/local/bin/httpd-foreground, listen: [{port: 80, after: 80ms, documentRoot: /usr/local/apache2/htdocs}], signals: {TERM: {exit: 0}}}
+
+- name: registry.k8s.io/e2e-test-images/sample-apiserver
+  about: An aggregated API server. It starts and is healthy; its API is not modelled.
+  tags: ["1.29.2"]
+  versions: ["1.17-36.0-9"]
+  size: 30000000
+  entrypoint: [/sample-apiserver]
+  programs:
+  - path: /sample-apiserver
+    log: [{text: "podlab does not model the API wardle.example.com", stderr: true}]
+    listen: [{port: "${arg:secure-port:-443}", after: 1s, routes: [{path: /readyz, body: ok}, {path: /healthz, body: ok}]}]
+    signals: {TERM: {exit: 0}}

@@ -7,6 +7,7 @@ mod calls;
 mod file_server;
 mod nginx;
 mod script;
+mod socat;
 
 use std::fmt::Debug;
 
@@ -41,6 +42,10 @@ pub enum BuiltinKind {
     Ruby,
     /// nginx, which reads `/etc/nginx/nginx.conf`.
     Nginx,
+    /// `socat` from a TCP port to another server.
+    Socat,
+    /// A program that is setuid root and prints its effective user.
+    NoNewPrivs,
 }
 
 /// When to run again, or as `Err` the exit code.
@@ -92,6 +97,8 @@ impl BuiltinKind {
             Self::FileServer => Ok(Box::new(file_server::FileServer)),
             Self::Python | Self::Node | Self::Ruby => script::start(self, ctx),
             Self::Nginx => Ok(nginx::start()),
+            Self::Socat => socat::start(ctx),
+            Self::NoNewPrivs => Err(print_effective_user(ctx)),
         }
     }
 }
@@ -145,4 +152,11 @@ fn fail(message: &str, ctx: &mut ServerContext<'_, '_>) -> i32 {
 fn not_modelled(note: &str, ctx: &mut ServerContext<'_, '_>) -> i32 {
     ctx.note_not_modelled(note);
     fail(&format!("podlab: {note}"), ctx)
+}
+
+fn print_effective_user(ctx: &mut ServerContext<'_, '_>) -> i32 {
+    let process = ctx.kernel.sandbox.processes.get(&ctx.host).expect("the process is running");
+    let user = if ctx.kernel.privileges(ctx.host).no_new_privileges { process.user } else { 0 };
+    ctx.println(&format!("Effective uid: {user}"));
+    0
 }

@@ -1,0 +1,57 @@
+//! `socat TCP-LISTEN:port,fork TCP:server:port`: passes connections on to another server.
+
+use super::calls::Calls;
+use super::{Builtin, Next, Reply, Started, fail, not_modelled};
+use crate::cri::SocketOutcome;
+use crate::cri::{HttpRequest, SocketId};
+use crate::data::context::ServerContext;
+use podlab_engine::SimDuration;
+
+/// How long Linux tries to connect (`tcp_syn_retries`).
+const TIMEOUT: SimDuration = SimDuration::from_secs(127);
+
+#[derive(Clone, Debug)]
+struct Socat {
+    server: String,
+    port: u16,
+    calls: Calls<SocketId>,
+}
+
+pub(super) fn start(ctx: &mut ServerContext<'_, '_>) -> Started {
+    let (own_port, socat) = parse(&ctx.argv())
+        .ok_or_else(|| not_modelled("of socat only TCP-LISTEN:port TCP:server:port is modelled.", ctx))?;
+    ctx.listen(own_port).map_err(|error| fail(&format!("socat: E bind(0.0.0.0:{own_port}): {error}"), ctx))?;
+    Ok(Box::new(socat))
+}
+
+fn parse(argv: &[String]) -> Option<(u16, Socat)> {
+    let [.., from, to] = argv else { return None };
+    let both = format!("{}:{}", from.split(',').next()?, to.split(',').next()?).to_lowercase();
+    let ["tcp-listen" | "tcp4-listen" | "tcp-l", own, "tcp" | "tcp4" | "tcp-connect", server, port] =
+        both.split(':').collect::<Vec<_>>()[..]
+    else {
+        return None;
+    };
+    Some((own.parse().ok()?, Socat { server: server.to_owned(), port: port.parse().ok()?, calls: Calls::default() }))
+}
+
+impl Builtin for Socat {
+    fn serve(&mut self, socket: SocketId, request: &HttpRequest, ctx: &mut ServerContext<'_, '_>) -> Reply {
+        self.calls.start(&self.server, HttpRequest { port: self.port, ..request.clone() }, TIMEOUT, socket, ctx);
+        None
+    }
+
+    fn step(&mut self, ctx: &mut ServerContext<'_, '_>) -> Next {
+        while let Some((socket, result)) = self.calls.next_done(ctx) {
+            match result {
+                Ok(response) => ctx.kernel.respond(socket, response, SimDuration::ZERO),
+                Err(_) => ctx.kernel.finish_socket(socket, SocketOutcome::Reset, None),
+            }
+        }
+        Ok(self.calls.deadline)
+    }
+
+    fn takes_raw_tcp(&self) -> bool {
+        true
+    }
+}
