@@ -14,7 +14,7 @@
   tools: gnu
   directories: [/data/db, /data/configdb]
   programs:
-  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true}
+  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: mongod}
   - path: /usr/bin/mongod
     log:
     - {text: '{"s":"I","c":"CONTROL","ctx":"initandlisten","msg":"MongoDB starting"}', after: 200ms}
@@ -44,6 +44,7 @@
   programs:
   - path: /usr/local/bin/docker-entrypoint.sh
     thenArguments: true
+    optionsFor: mariadbd
     log: [{text: "[Note] [Entrypoint]: Entrypoint script for MariaDB Server started."}]
     requiresEnv:
     - anyOf: [MARIADB_ROOT_PASSWORD, MARIADB_ROOT_PASSWORD_HASH, MARIADB_ALLOW_EMPTY_ROOT_PASSWORD, MARIADB_RANDOM_ROOT_PASSWORD, MYSQL_ROOT_PASSWORD, MYSQL_ALLOW_EMPTY_PASSWORD, MYSQL_RANDOM_ROOT_PASSWORD]
@@ -81,7 +82,7 @@
   bash: true
   tools: gnu
   programs:
-  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true}
+  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: memcached}
   - path: /usr/local/bin/memcached
     listen: [{port: "${arg:p:-11211}", after: 10ms}]
     memory: {start: 3Mi}
@@ -122,6 +123,7 @@
   tags: ["7.17.28", "8.17.0", "8.18.0", "9.0.0"]
   aliases: [docker.elastic.co/elasticsearch/elasticsearch]
   versions: ["6-8.0-19.0-29", "9.0-4.0-9"]
+  workingDir: /usr/share/elasticsearch
   size: 640000000
   entrypoint: [/usr/local/bin/docker-entrypoint.sh]
   cmd: [eswrapper]
@@ -240,6 +242,7 @@
   tags: ["11.6.0", "12.0.0", "12.1.0", latest]
   versions: ["6-13.0-7.0-22"]
   variants: [ubuntu]
+  workingDir: /usr/share/grafana
   size: 180000000
   entrypoint: [/run.sh]
   user: "472"

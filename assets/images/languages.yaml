@@ -3,6 +3,7 @@
   about: Fedora with GNU tools; sh is bash.
   tags: ["41", "42", latest]
   versions: ["20-44"]
+  files: {/etc/os-release: "PRETTY_NAME=\"Fedora Linux\"\nNAME=\"Fedora Linux\"\nID=fedora\n"}
   size: 60000000
   cmd: [/bin/bash]
   shell: bash
@@ -15,6 +16,7 @@
   aliases: [almalinux, quay.io/centos/centos, centos]
   versions: ["8-9.0-9"]
   variants: [minimal]
+  files: {/etc/os-release: "PRETTY_NAME=\"Rocky Linux\"\nNAME=\"Rocky Linux\"\nID=rocky\n"}
   size: 64000000
   cmd: [/bin/bash]
   shell: bash
@@ -24,6 +26,7 @@
 - name: amazonlinux
   about: Amazon Linux with GNU tools; sh is bash.
   tags: ["2", "2023", latest]
+  files: {/etc/os-release: "PRETTY_NAME=\"Amazon Linux\"\nNAME=\"Amazon Linux\"\nID=amzn\n"}
   size: 52000000
   cmd: [/bin/bash]
   shell: bash
@@ -153,6 +156,7 @@
   tags: ["2.8", "3.0", "3.2", lts, latest]
   versions: ["1-2.0-9.0-33", "3.0-3.0-20"]
   variants: [alpine, debian]
+  workingDir: /var/lib/haproxy
   size: 40000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [haproxy, -f, /usr/local/etc/haproxy/haproxy.cfg]
@@ -161,7 +165,7 @@
   bash: true
   tools: gnu
   programs:
-  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true}
+  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: haproxy}
   - path: /usr/local/sbin/haproxy
     log: [{text: "[NOTICE]   (1) : Loading success.", stderr: true, after: 20ms}]
     listen: [{port: 80, after: 20ms, routes: [{path: "*", status: "503", body: "<html><body><h1>503 Service Unavailable</h1>\nNo server is available to handle this request.\n</body></html>\n"}]}]
@@ -173,6 +177,7 @@
   tags: ["2", "2.9", "2.10", alpine, latest]
   versions: ["2.0-11.0-6"]
   variants: [alpine]
+  workingDir: /srv
   size: 20000000
   cmd: [caddy, run, --config, /etc/caddy/Caddyfile, --adapter, caddyfile]
   expose: [80, 443, 2019]

@@ -44,7 +44,7 @@
   bash: true
   tools: gnu
   programs:
-  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true}
+  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: node}
   - path: /usr/local/bin/node
     subcommands: {-e: {builtin: node, memory: {start: 12Mi}}}
     listen:

@@ -95,6 +95,7 @@
   tags: ["2.4.52", "2.4.62", "2.4", "2.4-alpine", alpine, "2", latest]
   versions: ["2.2.29-34", "2.4.10-67"]
   variants: [alpine, debian]
+  workingDir: /usr/local/apache2
   size: 59208571
   cmd: [httpd-foreground]
   stopSignal: WINCH
@@ -235,6 +236,7 @@
   tags: ["5.6", "5.7", "8.0", "8.4", "9.4", "8", "9", latest]
   versions: ["5.5-7.0-62", "8.0-4.0-46", "9.0-7.0-2"]
   variants: [oracle, oraclelinux, debian]
+  env: {MYSQL_VERSION: "${tag:-9.4.0}"}
   size: 248000000
   entrypoint: [docker-entrypoint.sh]
   cmd: [mysqld]
@@ -246,6 +248,7 @@
   programs:
   - path: /usr/local/bin/docker-entrypoint.sh
     thenArguments: true
+    optionsFor: mysqld
     log:
     - {text: "[Note] [Entrypoint]: Entrypoint script for MySQL Server started."}
     requiresEnv:
@@ -269,6 +272,15 @@
     signals:
       TERM: {log: ["[System] [Server] Received SHUTDOWN from user <via user signal>."], exit: 0, after: 1200ms, lastLog: ["[System] [Server] mysqld: Shutdown complete (mysqld)."]}
       HUP: {log: ["[Note] [Server] Reloading."]}
+  - path: /usr/bin/mysql
+    log: [{text: "podlab's MySQL keeps no data; its client knows only --version and -e 'SELECT 1'", stderr: true}]
+    ends: {after: 10ms, exit: 1}
+    subcommands:
+      --version: {log: [{text: "mysql  Ver ${env:MYSQL_VERSION} for Linux on x86_64 (MySQL Community Server - GPL)"}], ends: {after: 10ms, exit: 0}}
+      SELECT 1:
+        needs: {server: "${arg:h:-127.0.0.1}:3306", message: "ERROR 2003 (HY000): Can't connect to MySQL server on '${arg:h:-127.0.0.1}:3306' (111)", exit: 1}
+        log: [{text: "1\n1"}]
+        ends: {after: 10ms, exit: 0}
   - path: /usr/bin/mysqladmin
     needs:
       server: "${arg:h:-${arg:host:-127.0.0.1}}:3306"
@@ -293,7 +305,7 @@
   extraTools: [curl]
   files: {/etc/envoy/envoy.yaml: "admin:\n  address:\n    socket_address: {address: 0.0.0.0, port_value: 9901}\n"}
   programs:
-  - {path: /docker-entrypoint.sh, thenArguments: true}
+  - {path: /docker-entrypoint.sh, thenArguments: true, optionsFor: envoy}
   - path: /usr/local/bin/envoy
     log:
     - {text: "[info] initializing epoch 0", stderr: true}

@@ -65,6 +65,7 @@
   tags: ["18.04", "20.04", "22.04", "24.04", focal, jammy, noble, latest]
   versions: ["14-26.04", "14-25.10"]
   variants: [trusty, xenial, bionic]
+  files: {/etc/os-release: "PRETTY_NAME=\"Ubuntu\"\nNAME=\"Ubuntu\"\nID=ubuntu\n"}
   size: 29724688
   cmd: [/bin/bash]
   shell: dash
@@ -85,6 +86,7 @@
   programs:
   - path: /usr/local/bin/docker-entrypoint.sh
     thenArguments: true
+    optionsFor: bash
 
 - name: curlimages/curl
   about: curl on Alpine.
@@ -100,6 +102,7 @@
   programs:
   - path: /entrypoint.sh
     thenArguments: true
+    optionsFor: curl
 
 - name: nicolaka/netshoot
   about: Tools for looking at a network.
@@ -149,6 +152,11 @@
   - path: /usr/local/bin/etcd
     memory: {start: 60Mi}
     cpu: {idle: 30m}
+    subcommands:
+      # As the page about gRPC probes starts it; it keeps no keys.
+      --listen-client-urls:
+        listen: [{port: "${arg:listen-client-urls}", after: 500ms, routes: [{path: /grpc.health.v1.Health/Check, body: SERVING}]}]
+        signals: {TERM: {exit: 0, after: 50ms}}
     signals: {TERM: {exit: 0, after: 50ms}, INT: {exit: 0, after: 50ms}}
 
 - name: registry.k8s.io/kube-apiserver
@@ -477,6 +485,7 @@
   tags: [v3.5.0, v3.4.2]
   versions: ["v2.0-55.0-9", "v3.0-11.0-5"]
   aliases: [prom/prometheus]
+  workingDir: /prometheus
   size: 118000000
   shell: ash
   tools: busybox

@@ -262,6 +262,9 @@ fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
     for program in &spec.programs {
         add(&mut root, &program.path, executable(Executable::Program(Arc::new(program.clone()))))?;
     }
+    if let Some(text) = os_release(spec) {
+        add(&mut root, "/etc/os-release", Node::File(File::new(text, 0o644)))?;
+    }
     for (path, file) in &spec.files {
         add(&mut root, path, Node::File(build_file(file)?))?;
     }
@@ -275,6 +278,16 @@ fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
         add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
     }
     Ok(root)
+}
+
+/// The distribution that the shell and tools suggest, without a version. An image of another one has the file in its `files`.
+fn os_release(spec: &ImageSpec) -> Option<String> {
+    let (name, id) = match (spec.shell?, spec.tools?) {
+        (Dialect::Dash, Flavour::Gnu) => ("Debian GNU/Linux", "debian"),
+        (Dialect::Ash, Flavour::Busybox) if spec.busybox_version.is_empty() => ("Alpine Linux", "alpine"),
+        _ => return None,
+    };
+    Some(format!("PRETTY_NAME=\"{name}\"\nNAME=\"{name}\"\nID={id}\n"))
 }
 
 fn add(root: &mut Directory, path: &str, node: Node) -> Result<(), String> {

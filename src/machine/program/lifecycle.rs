@@ -164,7 +164,13 @@ impl Program {
     }
 
     fn missing_environment(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<ExitStatus> {
-        let env = Arc::clone(&kernel.sandbox.processes.get(&host)?.env);
+        let process = kernel.sandbox.processes.get(&host)?;
+        // An entrypoint script checks its variables only when it is about to start its server.
+        let server = &self.spec.options_for;
+        if !server.is_empty() && process.argv.get(1).is_some_and(|arg| arg != server && !arg.starts_with('-')) {
+            return None;
+        }
+        let env = Arc::clone(&process.env);
         let is_set = |name: &String| env.get(name).is_some_and(|value| !value.is_empty());
         let missing = self.spec.requires_env.iter().find(|required| !required.any_of.iter().any(is_set))?;
         write_line(host, 2, &missing.message, kernel);
