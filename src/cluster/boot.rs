@@ -50,6 +50,7 @@ impl Cluster {
         recording: Recording,
     ) -> Result<Self, SpecError> {
         spec.check()?;
+        let catalogue = if spec.stand_in_images { Arc::new(catalogue.with_stand_ins()) } else { catalogue };
         let mut cluster = Self {
             now: spec.start_time(),
             agenda: Agenda::new(),

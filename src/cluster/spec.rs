@@ -27,6 +27,10 @@ pub struct ClusterSpec {
     pub control_plane_nodes: bool,
     /// The worker nodes.
     pub nodes: Vec<NodePool>,
+    /// Whether an image that the catalogue does not know runs as a stand-in, which listens on the declared ports and answers
+    /// probes. Otherwise its pull fails.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub stand_in_images: bool,
     /// The cluster's creation time, like `2026-03-01T02:00:00Z`. The default and earliest value is 2026-01-05T08:00:00Z, a
     /// Monday.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -151,6 +155,7 @@ impl Default for ClusterSpec {
             control_planes: 1,
             control_plane_nodes: true,
             nodes: vec![NodePool { count: 3, ..NodePool::default() }],
+            stand_in_images: false,
             born: None,
             authorization: DEFAULT_MODES.to_vec(),
             scheduler: None,
