@@ -5,8 +5,9 @@
 use std::net::IpAddr;
 
 use podlab_client::EventType;
-use podlab_machine::{DnsConfig, SandboxConfig, SandboxId};
+use podlab_machine::{DnsConfig, PortMapping, SandboxConfig, SandboxId};
 use podlab_model::Meta;
+use podlab_model::core::ContainerPort;
 
 use super::pod_worker::{Activity, PodSandbox, PodWorker};
 use super::shared::Scope;
@@ -19,6 +20,15 @@ const SEARCHES_MAX: usize = 32;
 const SEARCH_LINE_MAX: usize = 2_048;
 /// The highest length of a host name. Source: `pkg/kubelet/util/util_linux.go` and `kubelet_pods.go`.
 const HOSTNAME_MAX: usize = 63;
+
+fn port_mapping(port: &ContainerPort) -> Option<PortMapping> {
+    Some(PortMapping {
+        host_port: port.host_port.filter(|number| *number > 0)?.try_into().ok()?,
+        host_ip: port.host_ip.as_ref().filter(|ip| *ip != "0.0.0.0").and_then(|ip| ip.parse().ok()),
+        container_port: port.container_port.try_into().ok()?,
+        protocol: port.protocol.as_deref().unwrap_or("TCP").to_owned(),
+    })
+}
 
 impl PodWorker {
     pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
@@ -108,6 +118,12 @@ impl PodWorker {
                 .map(|sysctl| (sysctl.name.replace('/', "."), sysctl.value.clone()))
                 .collect(),
             dns: self.dns(scope),
+            port_mappings: spec
+                .containers
+                .iter()
+                .flat_map(|it| it.ports.iter().flatten())
+                .filter_map(port_mapping)
+                .collect(),
             host_aliases: aliases
                 .iter()
                 .map(|alias| (alias.ip.clone(), alias.hostnames.clone().unwrap_or_default()))

@@ -122,12 +122,25 @@ impl Cluster {
         let end = match &route {
             Route::Blocked { is_refused: true, .. } => PathEnd::Refused,
             Route::Blocked { is_refused: false, .. } => PathEnd::Dropped,
-            Route::Direct(to) => self.path_end(protocol, sender, &entry, *to, None),
+            Route::Direct(to) => {
+                self.path_end(protocol, sender, &entry, self.behind_host_port(protocol, *to).unwrap_or(*to), None)
+            }
             Route::Chosen(choice) => {
                 self.path_end(protocol, sender, &entry, choice.to, choice.masqueraded_by.as_deref())
             }
         };
         ConnectionPath { route: Some(route), routing_node: entry, end }
+    }
+
+    /// The Pod to which a node passes connections for a `hostPort`. Models the CNI plugin `portmap`.
+    fn behind_host_port(&self, protocol: &str, to: SocketAddr) -> Option<SocketAddr> {
+        let node = self.node(self.networking.services.node_by_ip(to.ip())?)?;
+        node.machine.sandboxes().filter(|sandbox| sandbox.is_ready).find_map(|sandbox| {
+            let mut mappings =
+                sandbox.config.port_mappings.iter().filter(|it| it.host_ip.is_none_or(|ip| ip == to.ip()));
+            let mapping = mappings.find(|it| it.protocol == protocol && it.host_port == to.port())?;
+            Some(SocketAddr::new(sandbox.config.ip?, mapping.container_port))
+        })
     }
 
     /// The source address that a Pod sees after masquerading: the masquerading node's IP, or its bridge IP if the Pod is on

@@ -147,7 +147,8 @@ impl Cluster {
         cause: CauseId,
     ) {
         let mut random = self.networking.random.clone();
-        let path = self.tcp_path(sender, to, &mut random);
+        let path =
+            self.connection_path(request.as_ref().map_or("TCP", HttpRequest::transport), sender, to, &mut random);
         self.networking.random = random;
         let network_delay = SimDuration::from_micros(self.spec.delays.network);
         let network = &mut self.networking.services;
@@ -267,8 +268,9 @@ impl Cluster {
         }
         let now = self.now;
         let entry = &mut self.nodes[node_index];
-        // Programs do not speak TLS: a TLS client only gets a TCP connection.
-        let socket = match request.filter(|request| request.tls.is_none()) {
+        // On a port without a certificate, a TLS client only gets a TCP connection.
+        let speaks_tls = entry.machine.sandbox(sandbox).is_some_and(|it| it.certificates.contains_key(&to.port()));
+        let socket = match request.filter(|request| request.tls.is_none() || speaks_tls) {
             Some(request) => entry.machine.http_request(now, sandbox, request, cause),
             None => entry.machine.tcp_connect(now, sandbox, to.port(), cause),
         };

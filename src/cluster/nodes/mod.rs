@@ -45,7 +45,8 @@ impl Nodes {
     pub(crate) fn find_sandbox(&self, node_index: NodeIndex, to: SocketAddr) -> Option<SandboxId> {
         let machine = &self[node_index].machine;
         let with_address = || machine.sandboxes().filter(|sandbox| sandbox.config.ip == Some(to.ip()));
-        let listening = with_address().find(|sandbox| machine.listening_ports(sandbox.id).contains(&to.port()));
+        let listening = with_address()
+            .find(|sandbox| sandbox.listens_externally(to.port()) || sandbox.udp_listeners.contains_key(&to.port()));
         listening.or_else(|| with_address().next()).map(|sandbox| sandbox.id)
     }
 

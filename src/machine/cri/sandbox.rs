@@ -63,6 +63,18 @@ pub struct SandboxConfig {
     pub dns: DnsConfig,
     /// Extra lines of `/etc/hosts`: address and names.
     pub host_aliases: Vec<(String, Vec<String>)>,
+    pub port_mappings: Vec<PortMapping>,
+}
+
+/// A `hostPort`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PortMapping {
+    /// `TCP` or `UDP`.
+    pub protocol: String,
+    /// `None` for every address of the machine.
+    pub host_ip: Option<IpAddr>,
+    pub host_port: u16,
+    pub container_port: u16,
 }
 
 /// Source: resolv.conf(5), `timeout` and `attempts`.
