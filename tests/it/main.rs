@@ -21,6 +21,8 @@ mod deletion;
 mod etcdctl;
 /// Failures of control-plane nodes.
 mod ha;
+/// Images, and the programs and files in containers.
+mod images;
 /// Several API servers whose steps happen in any order.
 mod interleaving;
 /// Invariants under random commands and faults.

@@ -1,0 +1,56 @@
+//! Which images can be pulled, and what they start.
+
+use super::Transcript;
+
+#[test]
+fn tags_exist_by_rule_and_typos_do_not() {
+    let mut run = Transcript::new();
+    let images = [
+        "redis:8.2",
+        "registry.k8s.io/pause:3.1",
+        "registry.k8s.io/etcd:3.5.1-0",
+        "docker.io/nginx:1.24.0-alpine3.17",
+        "quay.io/fluentd_elasticsearch/fluentd:v2.6.0",
+        "registry.k8s.io/e2e-test-images/nautilus:1.7",
+        "nginx:lates",
+        "nginx:1.161",
+        "nginx:1.27-alpin",
+        "shop/orders:1.0",
+    ];
+    for image in images {
+        run.pod(&image.rsplit('/').next().unwrap().replace([':', '.'], "-"), &format!("image: '{image}'"), "");
+    }
+    run.pod("digest", &format!("image: 'registry.k8s.io/redis@sha256:{}'", "ab".repeat(32)), "");
+    run.pod("mongo", "image: mongo, args: [--bind_ip, 0.0.0.0]", "");
+    run.pod("mysql", "image: 'mysql:9', args: [mysql, --version]", "");
+    run.wait(40);
+    run.states();
+    run.kubectl("logs mysql");
+    run.kubectl("get pod digest -o jsonpath={.status.containerStatuses[0].imageID}");
+    run.shell("nginx-1-24-0-alpine3-17", r#"nginx -v; grep ^ID /etc/os-release; which bash wget"#);
+    run.shell("nautilus-1-7", r#"wget -qO- localhost/data.json"#);
+    insta::assert_snapshot!(run.text);
+}
+
+#[test]
+fn unknown_images_run_as_stand_ins() {
+    let mut run = Transcript::with(|spec| spec.stand_in_images = true);
+    run.pod(
+        "orders",
+        "image: 'ghcr.io/shop/orders:v2.1', command: [/orders], ports: [{containerPort: 3000}], \
+         readinessProbe: {httpGet: {path: /ready, port: 9000}}, startupProbe: {exec: {command: [/check]}}",
+        "initContainers: [{name: migrate, image: shop/migrate}], securityContext: {runAsNonRoot: true}",
+    );
+    run.pod("batch", "image: 'report:1.0'", "");
+    run.pod("typo", "image: ngnix", "");
+    run.pod("wrong-tag", "image: 'nginx:lates'", "");
+    run.pod("meant-to-fail", "image: 'webserver:404'", "");
+    run.wait(40);
+    run.states();
+    run.shell("orders -c app", "curl -s localhost:3000");
+    run.kubectl("get events --field-selector reason=NotModelled -o custom-columns=MESSAGE:.message");
+    let before = run.cluster.now();
+    run.kubectl("delete pod orders");
+    assert!(run.cluster.now().since(before).as_secs() < 5);
+    insta::assert_snapshot!(run.text);
+}

@@ -1,0 +1,72 @@
+//! nginx with its configuration and its files.
+
+use super::Transcript;
+
+#[test]
+fn it_needs_its_folders() {
+    let mut run = Transcript::new();
+    let read_only = "image: nginx, securityContext: {readOnlyRootFilesystem: true}";
+    run.pod("read-only", read_only, "");
+    run.pod("user", "image: nginx", "securityContext: {runAsUser: 1000}");
+    let mounts = "{name: v, mountPath: /var/cache/nginx}, {name: v, mountPath: /var/run}, {name: v, mountPath: /usr/share/nginx/html}";
+    run.pod("mounted", &format!("{read_only}, volumeMounts: [{mounts}]"), "volumes: [{name: v, emptyDir: {}}]");
+    run.pod("unprivileged", "image: nginxinc/nginx-unprivileged", "");
+    run.pod("daemon", "image: nginx, command: [nginx]", "");
+    run.pod("no-backend", "image: 'gcr.io/google-samples/hello-frontend:1.0'", "");
+    run.pod("no-certificate", "image: 'bprashanth/nginxhttps:1.0'", "");
+    run.wait(25);
+    run.states();
+    for pod in ["read-only", "user", "no-backend", "no-certificate"] {
+        run.kubectl(&format!("logs {pod} --tail=1"));
+    }
+    run.shell("mounted", "curl -sI localhost");
+    run.kubectl("logs mounted");
+    insta::assert_snapshot!(run.text);
+}
+
+#[test]
+fn it_follows_its_configuration() {
+    let mut run = Transcript::new();
+    run.pod("api", "image: traefik/whoami", "");
+    run.pod("web", "image: nginx", "");
+    run.kubectl("expose pod api --port=80");
+    run.wait(15);
+    run.shell("web", r#"ln -s /etc/nginx/conf.d/default.conf site
+        echo 'server { listen 81 }' > site; nginx -t
+        echo 'server { lisen 81; }' > site; nginx -t
+        echo 'http {}' > site; nginx -t
+        echo 'include conf.d/*;' > site; nginx -t
+        nginx -s reload; sleep 1; curl -sI localhost | head -1
+        echo 'upstream pool { server api:80; } server { listen 81; root /usr/share/nginx/html; error_page 502 /50x.html;' > site
+        echo 'location /api/ { proxy_pass http://pool/v1/; } location /down { proxy_pass http://127.0.0.1:1; }' >> site
+        echo 'location /app { try_files $uri /index.html; } location ~ \.txt$ { add_header X-Pod $hostname; return 200 "$uri\n"; } }' >> site
+        echo 'server { listen 81; server_name old; return 301 http://new$request_uri; }' >> site
+        nginx -T | grep '^# '; nginx -s reload; sleep 1; curl -sS localhost
+        curl -s localhost:81/api/orders | grep GET
+        curl -si localhost:81/down
+        curl -s localhost:81/app/route | grep title
+        curl -si localhost:81/app/a.txt
+        curl -sI -H Host:old localhost:81/x?y"#);
+    insta::assert_snapshot!(run.text);
+}
+
+#[test]
+fn it_serves_tls_with_the_certificate_of_a_secret() {
+    let mut run = Transcript::new();
+    let pem = rcgen::generate_simple_self_signed(["web".to_owned()]).unwrap().cert.pem();
+    run.apply(&format!("apiVersion: v1\nkind: Secret\nmetadata: {{name: tls}}\nstringData: {{nginx.crt: {pem:?}}}\n"));
+    for (name, container) in [
+        ("web", "image: 'bprashanth/nginxhttps:1.0'"),
+        ("client", "image: 'radial/busyboxplus:curl', args: [sleep, 1d]"),
+    ] {
+        run.pod(
+            name,
+            &format!("{container}, volumeMounts: [{{name: v, mountPath: /etc/nginx/ssl}}]"),
+            "volumes: [{name: v, secret: {secretName: tls}}]",
+        );
+    }
+    run.kubectl("expose pod web --port=443");
+    run.wait(15);
+    run.shell("client", "curl https://web 2>&1 | head -1\ncurl https://web --cacert /etc/nginx/ssl/nginx.crt");
+    insta::assert_snapshot!(run.text);
+}
