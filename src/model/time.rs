@@ -9,7 +9,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, Time};
 use podlab_engine::{SimDuration, SimTime};
 
 /// The wall-clock time at which every simulation starts: Monday 2026-01-05 08:00:00 UTC.
-const EPOCH_UNIX_SECONDS: i64 = 1_767_600_000;
+pub const EPOCH_UNIX_SECONDS: i64 = 1_767_600_000;
 
 /// The wall-clock time that corresponds to `at`.
 #[must_use]

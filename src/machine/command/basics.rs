@@ -3,8 +3,8 @@
 use super::Context;
 use crate::fs::path;
 
-/// The Unix time at which the simulation starts: 2026-01-01T00:00:00Z.
-pub const START_UNIX_SECONDS: i64 = 1_767_225_600;
+/// The Unix time at which the simulation starts.
+pub const START_UNIX_SECONDS: i64 = podlab_model::time::EPOCH_UNIX_SECONDS;
 
 pub fn pwd(context: &mut Context<'_, '_>) -> i32 {
     let cwd = context.cwd();

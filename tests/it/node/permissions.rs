@@ -32,12 +32,12 @@ fn a_volume_belongs_to_the_group_of_its_pod() {
     $ id
     uid=1000 gid=3000 groups=2000,3000,4000
     $ ls -ld /data/demo
-    drwxrwsrwx    1 root     2000          4096 Jan  1 00:00 /data/demo
+    drwxrwsrwx    1 root     2000          4096 Jan  5 08:00 /data/demo
     $ sh -c 'echo hello > /data/demo/testfile; mkdir /data/demo/sub'
     $ ls -l /data/demo
     total 8
-    drwxr-sr-x    1 1000     2000          4096 Jan  1 00:00 sub
-    -rw-r--r--    1 1000     2000             6 Jan  1 00:00 testfile
+    drwxr-sr-x    1 1000     2000          4096 Jan  5 08:00 sub
+    -rw-r--r--    1 1000     2000             6 Jan  5 08:00 testfile
     $ cat /conf/mode
     fast$ touch /etc/x
     touch: /etc/x: Permission denied
@@ -65,6 +65,6 @@ fn who_only_gets_a_number_belongs_to_the_group_of_root() {
     $ touch /cache/x
     $ ls -l /cache
     total 0
-    -rw-r--r--    1 1000     root             0 Jan  1 00:00 x
+    -rw-r--r--    1 1000     root             0 Jan  5 08:00 x
     ");
 }

@@ -110,7 +110,7 @@ fn tools_of_debian_show_the_pod() {
     overlay          40G   32M   40G   1% /
     [exit 0]
     $ top -b -n 1
-    top - 00:00:50 up 0:00,  0 user,  load average: 1.00, 1.00, 1.00
+    top - 08:00:50 up 0:00,  0 user,  load average: 1.00, 1.00, 1.00
     Tasks:   4 total,   2 running,   2 sleeping,   0 stopped,   0 zombie
     %Cpu(s): 50.0 us,  0.0 sy,  0.0 ni, 50.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st 
     MiB Mem :   4096.0 total,   4092.2 free,      3.7 used,      0.0 buff/cache     
@@ -124,17 +124,17 @@ fn tools_of_debian_show_the_pod() {
     [exit 0]
     $ ps -ef
     UID          PID    PPID  C STIME TTY          TIME CMD
-    root           1       0  0 00:00 ?        00:00:00 sleep 1000
-    root           2       1 100 00:00 ?        00:00:34 sh -c while :; do :; done & exec sleep 1000
-    root           9       0  0 00:01 ?        00:00:00 sh -c ps -ef
-    root          10       9  0 00:01 ?        00:00:00 ps -ef
+    root           1       0  0 08:00 ?        00:00:00 sleep 1000
+    root           2       1 100 08:00 ?        00:00:34 sh -c while :; do :; done & exec sleep 1000
+    root           9       0  0 08:01 ?        00:00:00 sh -c ps -ef
+    root          10       9  0 08:01 ?        00:00:00 ps -ef
     [exit 0]
     $ ps aux
     USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND
-    root           1  0.0  0.0    400   400 ?        S    00:00   0:00 sleep 1000
-    root           2 100.0  0.0      0     0 ?        R    00:00   0:44 sh -c while :; do :; done & exec sleep 1000
-    root          11  0.0  0.0      0     0 ?        S    00:01   0:00 sh -c ps aux
-    root          12  0.0  0.0    400   400 ?        R    00:01   0:00 ps aux
+    root           1  0.0  0.0    400   400 ?        S    08:00   0:00 sleep 1000
+    root           2 100.0  0.0      0     0 ?        R    08:00   0:44 sh -c while :; do :; done & exec sleep 1000
+    root          11  0.0  0.0      0     0 ?        S    08:01   0:00 sh -c ps aux
+    root          12  0.0  0.0    400   400 ?        R    08:01   0:00 ps aux
     [exit 0]
     ");
 }
@@ -183,9 +183,9 @@ fn du_and_ls_differ_between_busybox_and_gnu() {
     [exit 1]
     $ ls -la /d
     total 12
-    drwxr-xr-x    1 root     root          4096 Jan  1 00:00 .
-    drwxr-xr-x    1 root     root          4096 Jan  1 00:00 ..
-    drwxr-xr-x    1 root     root          4096 Jan  1 00:00 a
+    drwxr-xr-x    1 root     root          4096 Jan  5 08:00 .
+    drwxr-xr-x    1 root     root          4096 Jan  5 08:00 ..
+    drwxr-xr-x    1 root     root          4096 Jan  5 08:00 a
     [exit 0]
     ");
     insta::assert_snapshot!(transcript("debian", &commands), @"
@@ -199,9 +199,9 @@ fn du_and_ls_differ_between_busybox_and_gnu() {
     [exit 1]
     $ ls -la /d
     total 12
-    drwxr-xr-x 1 root root 4096 Jan  1 00:00 .
-    drwxr-xr-x 1 root root 4096 Jan  1 00:00 ..
-    drwxr-xr-x 1 root root 4096 Jan  1 00:00 a
+    drwxr-xr-x 1 root root 4096 Jan  5 08:00 .
+    drwxr-xr-x 1 root root 4096 Jan  5 08:00 ..
+    drwxr-xr-x 1 root root 4096 Jan  5 08:00 a
     [exit 0]
     ");
 }
