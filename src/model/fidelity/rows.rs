@@ -153,9 +153,15 @@ pub(super) const ROWS: &[Row] = &[
     ),
     row(
         "Pod",
+        "images",
+        Simplified,
+        "Those of a catalogue, with tags by rule; others are missing, or run as stand-ins with standInImages. nginx reads its configuration; httpd, haproxy, caddy and envoy do not. Python, Node.js and Ruby run only the shortest scripts.",
+    ),
+    row(
+        "Pod",
         "security context",
         Simplified,
-        "Users, groups, fsGroup and read-only root file systems hold; capabilities, seccomp, AppArmor and SELinux have no effect.",
+        "Users, groups, fsGroup and read-only root file systems hold. Capabilities and sysctls show in /proc, and only ip, sysctl and /proc/PID/root ask for a capability; seccomp, AppArmor and SELinux have no effect.",
     ),
     row(
         "Pod",
@@ -181,7 +187,7 @@ pub(super) const ROWS: &[Row] = &[
         "Service",
         "kube-proxy",
         Simplified,
-        "iptables, ipvs and nftables: what they choose, remember and refuse, what their chains are called and how their cost grows; full connection tables. The rules themselves cannot be listed on a node; UDP only to the DNS.",
+        "iptables, ipvs and nftables: what they choose, remember and refuse, what their chains are called and how their cost grows; full connection tables. The rules themselves cannot be listed on a node; no SCTP.",
     ),
     row(
         "Service",
@@ -217,7 +223,7 @@ pub(super) const ROWS: &[Row] = &[
         "NetworkPolicy",
         "all fields",
         Simplified,
-        "Held by Calico and Weave where a scenario has them; flannel, which every other cluster has, ignores policies. All agents learn of a change at once; TCP, and UDP to the DNS.",
+        "Held by Calico and Weave where a scenario has them; flannel, which every other cluster has, ignores policies. All agents learn of a change at once; TCP and UDP.",
     ),
     row(
         "Node",
