@@ -72,7 +72,7 @@ struct Revision {
 /// The revisions of an object, by number.
 fn history(session: &mut Session<'_>, object: &Object) -> Result<BTreeMap<i64, Revision>, Failure> {
     if let Workload::Deployment(deployment) =
-        Workload::from_object(object, "no history viewer has been implemented for {:?}")?
+        Workload::from_object(object, "no history viewer has been implemented for \"{}\"")?
     {
         let to_revision = |set: Arc<ReplicaSet>| Revision {
             kind: Kind::ReplicaSet,

@@ -48,7 +48,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                  apply' with your previous configuration file instead."
             ));
         }
-        let rolled = match Workload::from_object(&item.object, "no rollbacker has been implemented for {:?}") {
+        let rolled = match Workload::from_object(&item.object, "no rollbacker has been implemented for \"{}\"") {
             Ok(Workload::Deployment(deployment)) => roll_back(session, flags, deployment),
             Ok(Workload::DaemonSet(_) | Workload::StatefulSet(_)) => {
                 controller_revision::roll_back(session, flags, &item.object)
