@@ -75,6 +75,13 @@ impl Journal {
         self.inbox.push_back((id, Arc::new(arrival), now));
     }
 
+    pub(super) fn expired_timers(&self) -> impl Iterator<Item = u64> {
+        self.entries.iter().filter_map(|entry| match entry {
+            Entry::Received(id, arrival, _) if matches!(**arrival, Arrival::Timer) => Some(*id),
+            _ => None,
+        })
+    }
+
     /// Watches and streams that are still open.
     pub(super) fn open_streams(&self) -> impl Iterator<Item = u64> {
         self.streams.iter().copied()

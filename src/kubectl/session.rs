@@ -179,9 +179,16 @@ impl<'r> Session<'r> {
     pub fn next(&mut self, handles: &[Handle]) -> Result<(Handle, Arc<Arrival>), Failure> {
         if self.cursor == self.journal.entries.len() {
             let wanted = |id: u64| handles.contains(&Handle(id));
-            let index = self.journal.inbox.iter().position(|&(id, ..)| wanted(id)).ok_or(Failure::Suspended)?;
-            let (id, arrival, at) = self.journal.inbox.remove(index).ok_or(Failure::Suspended)?;
-            self.journal.entries.push(Entry::Received(id, arrival, at));
+            let queued = self.journal.inbox.iter().position(|&(id, ..)| wanted(id));
+            let entry = match queued.and_then(|index| self.journal.inbox.remove(index)) {
+                Some((id, arrival, at)) => Entry::Received(id, arrival, at),
+                // A deadline that several waits share stays expired.
+                None => {
+                    let id = self.journal.expired_timers().find(|id| wanted(*id)).ok_or(Failure::Suspended)?;
+                    Entry::Received(id, Arc::new(Arrival::Timer), self.now)
+                }
+            };
+            self.journal.entries.push(entry);
         }
         match self.journal.entries.get(self.cursor) {
             Some(Entry::Received(id, arrival, at)) => {
