@@ -2,13 +2,16 @@
 //!
 //! Source: `kubectl/pkg/cmd/patch/patch.go`.
 
+use serde_json::Value;
+
 use crate::failure::Failure;
 use crate::flags::Flags;
 use crate::manifests;
 use crate::output::{self, DryRun, Format};
 use crate::session::Session;
 use podlab_apiserver::PatchType;
-use podlab_model::yaml;
+use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
+use podlab_model::{Kind, Object, yaml};
 use podlab_printers::manifest as printed;
 
 use super::change;
@@ -51,12 +54,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let mut failures = found.failures;
     for item in &found.items {
-        if dry_run == DryRun::Client {
-            let value = printed::value(&item.object);
-            output::print_changed(session, &format, item.object.kind(), &value, "patched", dry_run)?;
-            continue;
-        }
-        match change::send_patch_to(session, &item.object.key(), subresource, type_, patch.clone(), dry_run) {
+        let patched = match dry_run {
+            DryRun::Client => patch_locally(&item.object, type_, &patch),
+            _ => change::send_patch_to(session, &item.object.key(), subresource, type_, patch.clone(), dry_run),
+        };
+        match patched {
             Ok(value) => {
                 let is_same = value == printed::value(&item.object);
                 let operation = if is_same { "patched (no change)" } else { "patched" };
@@ -67,6 +69,23 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
     }
     Failure::aggregate(failures)
+}
+
+fn patch_locally(object: &Object, type_: PatchType, patch: &Value) -> Result<Value, Failure> {
+    let (kind, value) = (object.kind(), printed::value(object));
+    let patched = match (type_, kind) {
+        (PatchType::Json, _) => apply_json(&value, patch).map_err(|error| error.to_string()),
+        (PatchType::Strategic, Kind::Custom(_)) => Err(format!(
+            "strategic merge patch is not supported for {}, Kind={} locally, try --type merge",
+            kind.api_version(),
+            kind.name()
+        )),
+        (PatchType::Strategic, _) => {
+            apply_strategic(&value, patch, Schema::for_kind(kind.name())).map_err(|error| error.to_string())
+        }
+        (PatchType::Merge | PatchType::Apply, _) => Ok(apply_merge(&value, patch)),
+    };
+    patched.map_err(Failure::client)
 }
 
 fn patch_text(session: &Session<'_>, flags: &Flags) -> Result<String, Failure> {
