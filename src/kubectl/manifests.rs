@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_apiserver::FieldValidation;
-use podlab_model::{Kind, yaml};
+use podlab_model::{Kind, Selector, yaml};
 
 use super::failure::Failure;
 use super::flags::Flags;
@@ -40,7 +40,7 @@ pub fn has_file_flags(flags: &Flags) -> bool {
     flags.has("filename") || flags.has("kustomize")
 }
 
-/// Reads the objects of all named files. Errors in single documents are returned next to the valid objects.
+/// Reads the objects that `-f` and `-l` select. Errors in single documents are returned next to the valid objects.
 ///
 /// # Errors
 /// When a file does not exist or cannot be read.
@@ -66,6 +66,15 @@ pub fn read(session: &mut Session<'_>, flags: &Flags) -> Result<(Vec<Manifest>, 
                 }
             }
         }
+    }
+    if let Some(text) = flags.text("selector") {
+        let selector = Selector::parse(text)
+            .map_err(|error| Failure::client(format!("the provided selector {text:?} is not valid: {error}")))?;
+        manifests.retain(|manifest| {
+            let labels = manifest.value["metadata"]["labels"].as_object().into_iter().flatten();
+            selector
+                .matches(&labels.filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect())
+        });
     }
     Ok((manifests, failures))
 }
