@@ -76,7 +76,10 @@ fn submit(session: &mut Session<'_>, flags: &Flags, value: Value) -> Result<(), 
 
 fn build_service(flags: &Flags, item: &FetchedObject) -> Result<Value, Failure> {
     let object = &item.object;
-    if !matches!(object.kind(), Kind::Pod | Kind::Service | Kind::Deployment | Kind::ReplicaSet) {
+    if !matches!(
+        object.kind(),
+        Kind::Pod | Kind::Service | Kind::Deployment | Kind::ReplicaSet | Kind::ReplicationController
+    ) {
         let info = object.kind().info();
         let kind = if info.group.is_empty() { info.name.to_owned() } else { format!("{}.{}", info.name, info.group) };
         return Err(Failure::client(format!("cannot expose a {kind}")));
@@ -158,6 +161,7 @@ fn selector_of(value: &Value, kind: Kind) -> Result<BTreeMap<String, String>, St
         Kind::Pod => at("/metadata/labels")
             .filter(|labels: &BTreeMap<_, _>| !labels.is_empty())
             .ok_or_else(|| "the pod has no labels and cannot be exposed".into()),
+        Kind::ReplicationController => Ok(at("/spec/selector").unwrap_or_default()),
         Kind::Service => at("/spec/selector")
             .filter(|labels: &BTreeMap<_, _>| !labels.is_empty())
             .ok_or_else(|| "the service has no pod selector set".into()),

@@ -32,6 +32,12 @@ pub fn for_object(session: &mut Session<'_>, object: &Object, action: &str) -> R
         Object::Pod(pod) => return Ok(vec![Arc::clone(pod)]),
         Object::Deployment(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
         Object::ReplicaSet(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
+        Object::StatefulSet(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
+        Object::DaemonSet(it) => Selector::from_typed(it.spec.as_ref().map(|spec| &spec.selector)).ok(),
+        Object::Job(it) => Selector::from_typed(it.spec.as_ref().and_then(|spec| spec.selector.as_ref())).ok(),
+        Object::ReplicationController(it) => {
+            it.spec.as_ref().and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels)
+        }
         Object::Service(it) => {
             let labels = it.spec.as_ref().and_then(|spec| spec.selector.as_ref());
             labels.filter(|labels| !labels.is_empty()).map(Selector::from_labels)
