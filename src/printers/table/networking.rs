@@ -6,9 +6,6 @@ use podlab_model::core::Endpoints;
 use podlab_model::networking::{IPAddress, Ingress, IngressClass, NetworkPolicy, ServiceCIDR};
 use podlab_model::selector::format_typed;
 
-/// Longest list of balancer addresses that is shown whole (`loadBalancerWidth` upstream).
-const BALANCER_WIDTH: usize = 16;
-
 pub(super) const INGRESS_COLUMNS: &[Column] =
     &[column("Name"), column("Class"), column("Hosts"), column("Address"), column("Ports"), column("Age")];
 
@@ -31,11 +28,7 @@ fn load_balancer_addresses(ingress: &Ingress) -> String {
     let status = ingress.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let points = status.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
     let list: Vec<&str> = points.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
-    let list = list.join(",");
-    match list.get(..BALANCER_WIDTH - 3) {
-        Some(start) if list.len() > BALANCER_WIDTH => format!("{start}..."),
-        _ => list,
-    }
+    list.join(",")
 }
 
 pub(super) const INGRESS_CLASS_COLUMNS: &[Column] =

@@ -15,9 +15,6 @@ pub(super) const COLUMNS: &[Column] = &[
     wide("Selector"),
 ];
 
-/// Longest list of balancer addresses that is shown whole without `-o wide` (`loadBalancerWidth` upstream).
-const BALANCER_WIDTH: usize = 16;
-
 pub(super) fn cells(service: &Service, now: SimTime) -> Vec<String> {
     let spec = service.spec.clone().unwrap_or_default();
     let cluster_ip = spec.cluster_ips.iter().flatten().next().or(spec.cluster_ip.as_ref());
@@ -53,11 +50,7 @@ fn balancer_addresses(service: &Service) -> String {
     let balancer = service.status.as_ref().and_then(|status| status.load_balancer.as_ref());
     let ingress = balancer.and_then(|balancer| balancer.ingress.as_deref()).unwrap_or_default();
     let addresses: Vec<&str> = ingress.iter().filter_map(|one| one.ip.as_deref().or(one.hostname.as_deref())).collect();
-    let list = addresses.join(",");
-    match list.get(..BALANCER_WIDTH - 3) {
-        Some(start) if list.len() > BALANCER_WIDTH => format!("{start}..."),
-        _ => list,
-    }
+    addresses.join(",")
 }
 
 fn ports(spec: &ServiceSpec) -> String {
