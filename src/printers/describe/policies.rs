@@ -127,7 +127,11 @@ fn write_rules(text: &mut DescribeWriter, rules: &[Rule<'_>], direction: &Direct
         }
         for port in ports {
             let number = port.port.as_ref().map_or_else(|| "<nil>".into(), int_or_string);
-            text.line(2, format_args!("To Port: {number}/{}", port.protocol.as_deref().unwrap_or("TCP")));
+            let protocol = port.protocol.as_deref().unwrap_or("TCP");
+            match port.end_port {
+                Some(end) => text.line(2, format_args!("To Port Range: {number}-{end}/{protocol}")),
+                None => text.line(2, format_args!("To Port: {number}/{protocol}")),
+            }
         }
         let peers = peers.unwrap_or_default();
         if peers.is_empty() {
