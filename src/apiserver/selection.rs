@@ -31,8 +31,7 @@ impl Selection {
             fields.check(selectable_fields::supported(request.kind)).map_err(|error| bad_request(error.to_string()))?;
         }
         if !request.name.is_empty() {
-            let text = format!("metadata.name={}", request.name);
-            fields = FieldSelector::parse(&text).map_err(|error| bad_request(error.to_string()))?;
+            fields.require("metadata.name", &request.name);
         }
         Ok(Self { kind: request.kind, namespace: Arc::clone(&request.namespace), labels, fields })
     }

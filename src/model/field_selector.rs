@@ -54,7 +54,12 @@ impl FieldSelector {
         Ok(Self { terms: terms.collect::<Result<_, _>>()? })
     }
 
-    /// The terms, sorted by their source text.
+    /// Adds the condition that `field` equals `value`.
+    pub fn require(&mut self, field: &str, value: &str) {
+        self.terms.push(FieldTerm { field: field.to_owned(), value: value.to_owned(), is_negated: false });
+    }
+
+    /// The parsed terms, sorted by their source text, then the added ones.
     #[must_use]
     pub fn terms(&self) -> &[FieldTerm] {
         &self.terms

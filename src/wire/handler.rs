@@ -245,7 +245,8 @@ impl ResourceRequest<'_> {
         }
         let mut name = self.target.name.clone();
         if verb == Verb::Watch && !name.is_empty() {
-            options.field_selector = Some(format!("metadata.name={name}").into());
+            let given = options.field_selector.as_deref().map(|given| format!(",{given}")).unwrap_or_default();
+            options.field_selector = Some(format!("metadata.name={name}{given}").into());
             name.clear();
         }
         if let (Verb::Create, ApiBody::Manifest(value)) = (verb, &mut body) {
