@@ -4,7 +4,7 @@
 
 use crate::effect::Ctx;
 use crate::request::{Caller, List, Payload, Verb};
-use crate::status::Status;
+use crate::status::{Reason, Status};
 use crate::verbs;
 
 use super::ApiServer;
@@ -20,6 +20,8 @@ pub(super) struct CollectionDeletion {
     pending: Pending,
     /// The selected objects, returned in the response.
     list: List,
+    /// The first deletion that failed.
+    error: Option<Box<Status>>,
 }
 
 impl ApiServer {
@@ -28,6 +30,7 @@ impl ApiServer {
         let list = verbs::list::read(&pending.inbound.request, ctx.store)?;
         self.next_collection += 1;
         let id = CollectionId(self.next_collection);
+        self.collections.push(CollectionDeletion { id, pending: pending.clone(), list: list.clone(), error: None });
         for item in &list.items {
             let mut one = pending.clone();
             // The individual responses are discarded.
@@ -38,9 +41,18 @@ impl ApiServer {
             one.collection = Some(id);
             self.start_write(one, ctx);
         }
-        self.collections.push(CollectionDeletion { id, pending, list });
+
         self.finish_collection_deletions(ctx);
         Ok(())
+    }
+
+    /// An object that somebody else has deleted meanwhile is no failure.
+    pub(super) fn fail_collection_deletion(&mut self, id: CollectionId, status: Box<Status>) {
+        if !status.is(Reason::NotFound)
+            && let Some(collection) = self.collections.iter_mut().find(|one| one.id == id)
+        {
+            collection.error.get_or_insert(status);
+        }
     }
 
     /// Responds to the requests that have no pending deletions left.
@@ -53,7 +65,7 @@ impl ApiServer {
             std::mem::take(&mut self.collections).into_iter().partition(|one| is_pending(one.id));
         self.collections = open;
         for collection in done {
-            Self::respond(collection.pending, Ok(Payload::List(collection.list)), ctx);
+            Self::respond(collection.pending, collection.error.map_or(Ok(Payload::List(collection.list)), Err), ctx);
         }
     }
 }

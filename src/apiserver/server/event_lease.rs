@@ -53,7 +53,7 @@ impl ApiServer {
         for pending in self.take_pending_where(|stage| matches!(stage, Stage::AwaitEventLease)) {
             match error {
                 None => self.start_write(pending, ctx),
-                Some(error) => Self::reject(&pending, etcd_status(error), ctx),
+                Some(error) => self.reject(&pending, etcd_status(error), ctx),
             }
         }
     }

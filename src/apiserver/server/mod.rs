@@ -189,7 +189,7 @@ impl ApiServer {
         let Some(pending) = self.take_pending(id) else { return };
         match (pending.stage.clone(), result) {
             (Stage::Startup, result) => self.ready |= result.is_ok(),
-            (_, Err(error)) => Self::reject(&pending, etcd_status(error), ctx),
+            (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Recheck, Ok(_)) => self.recheck(pending, ctx),
             (_, Ok(_)) => Self::serve_read(pending, ctx),
         }

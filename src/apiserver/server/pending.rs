@@ -154,7 +154,7 @@ impl ApiServer {
             Stage::AwaitRevision(wanted) => revision_too_large(wanted, ctx.store.revision()),
             _ => Status::new(504, Reason::Timeout, "Timeout: request did not complete within the allotted timeout"),
         };
-        Self::reject(&pending, Box::new(status), ctx);
+        self.reject(&pending, Box::new(status), ctx);
     }
 
     /// Resumes the reads and watches that waited for `revision` or an earlier one.
@@ -184,7 +184,10 @@ impl ApiServer {
         }
     }
 
-    pub(super) fn reject(pending: &Pending, mut status: Box<Status>, ctx: &mut Ctx<'_>) {
+    pub(super) fn reject(&mut self, pending: &Pending, mut status: Box<Status>, ctx: &mut Ctx<'_>) {
+        if let Some(collection) = pending.collection {
+            return self.fail_collection_deletion(collection, status);
+        }
         let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
         let Inbound { caller, ticket: call_id, .. } = pending.inbound;

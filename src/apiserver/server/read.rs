@@ -63,7 +63,7 @@ impl ApiServer {
             return Self::serve_read(pending, ctx);
         }
         if let Err(status) = self.watch(pending.inbound.clone(), ctx) {
-            Self::reject(&pending, status, ctx);
+            self.reject(&pending, status, ctx);
         }
     }
 

@@ -28,7 +28,7 @@ impl ApiServer {
     pub fn on_txn_result(&mut self, id: RequestId, result: Result<TxnResponse<Stored>, EtcdError>, ctx: &mut Ctx<'_>) {
         let Some(mut pending) = self.take_pending(id) else { return };
         match (std::mem::replace(&mut pending.stage, Stage::Recheck), result) {
-            (_, Err(error)) => Self::reject(&pending, etcd_status(error), ctx),
+            (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Store(write), Ok(response)) if response.succeeded => {
                 Self::on_write_committed(pending, &write, &response, ctx)
             }
@@ -127,7 +127,7 @@ impl ApiServer {
             self.timers.insert((ctx.now + wait, Timer::Retry(id)));
             return;
         }
-        Self::reject(&pending, status, ctx);
+        self.reject(&pending, status, ctx);
     }
 
     /// Proposes the next thing that has to be written: a charge to a quota, or the object.
@@ -162,7 +162,7 @@ impl ApiServer {
             Err(reason) => {
                 let request = &pending.inbound.request;
                 let status = Status::forbidden(request.kind, &write.object.name, &reason);
-                Self::reject(&pending, Box::new(status), ctx);
+                self.reject(&pending, Box::new(status), ctx);
             }
         }
     }
@@ -193,7 +193,7 @@ impl ApiServer {
         if live.as_deref().and_then(Stored::peek).is_some_and(|object| object.meta().is_terminating()) {
             status.message.insert_str(0, "object is being deleted: ");
         }
-        Self::reject(&pending, Box::new(status), ctx);
+        self.reject(&pending, Box::new(status), ctx);
     }
 
     fn on_write_committed(pending: Pending, write: &Write, response: &TxnResponse<Stored>, ctx: &mut Ctx<'_>) {
