@@ -185,6 +185,9 @@ pub(super) fn validate_subresource(
     }
     let (new, before) = new_and_old();
     let attrs = Attributes::for_subresource(ctx.request, new, before);
+    if ctx.request.subresource.is_upgraded() {
+        webhook::consult_mutating(&attrs, old, ctx)?;
+    }
     validate_dynamic(&attrs, old, ctx)
 }
 
@@ -199,13 +202,14 @@ pub(super) fn admit_delete(ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>
     namespace_lifecycle::admit_delete(ctx.request)
 }
 
-/// Runs validating policies and webhooks for the deletion of an existing object.
+/// Runs webhooks and validating policies for the deletion of an existing object.
 pub(super) fn validate_delete(old: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     // An eviction has already been admitted as a subresource request.
     if ctx.request.subresource != Subresource::None || !ctx.has_dynamic_admission() {
         return Ok(());
     }
     let attrs = Attributes::new(ctx.request, None, Some(old));
+    webhook::consult_mutating(&attrs, Some(old), ctx)?;
     validate_dynamic(&attrs, Some(old), ctx)
 }
 

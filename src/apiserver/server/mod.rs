@@ -312,11 +312,12 @@ impl ApiServer {
                 Ok(())
             }
             (Verb::Watch, _) => self.watch(inbound, ctx),
-            (Verb::Get | Verb::List, _) => self.read(Pending::new(inbound, ctx.now), ctx),
+
             (_, part) if part.is_upgraded() && self.has_dynamic_admission(ctx) => {
                 self.start_write(Pending::new(inbound, ctx.now), ctx);
                 Ok(())
             }
+            (Verb::Get | Verb::List, _) => self.read(Pending::new(inbound, ctx.now), ctx),
             (_, part) if part.is_stream() => self.read(Pending::new(inbound, ctx.now), ctx),
             (Verb::DeleteCollection, _) => self.delete_collection(Pending::new(inbound, ctx.now), ctx),
             _ => {

@@ -13,6 +13,8 @@ mod target;
 
 use std::sync::Arc;
 
+use serde_json::Value;
+
 use crate::status::Status;
 use crate::stored::Stored;
 use crate::{decode, registry};
@@ -77,15 +79,7 @@ fn call_mutating_hook(
     ctx: &mut AdmissionCtx<'_>,
 ) -> Result<Option<bool>, Box<Status>> {
     let attributes = Attributes::new(ctx.request, Some(object), old);
-    if !hook.should_call(&attributes, ctx.store)? {
-        return Ok(None);
-    }
-    let key = CallKey::new(hook, true, round, old);
-    let Some(result) = ctx.calls.result_for(&key).cloned() else {
-        return Err(ctx.calls.enqueue(key, hook, &attributes, ctx.store, ctx.random));
-    };
-    let Admitted { patch, warnings } = response::interpret(hook, result)?;
-    ctx.warnings.extend(warnings);
+    let Some(patch) = ask_mutating_hook(&attributes, old, hook, round, ctx)? else { return Ok(None) };
     let Some(patch) = patch else { return Ok(Some(false)) };
     let before = attributes.object;
     let after = response::apply_patch(hook, &before, &patch)?;
@@ -97,6 +91,44 @@ fn call_mutating_hook(
     registry::apply_defaults(&mut changed);
     *object = changed;
     Ok(Some(true))
+}
+
+/// Calls the mutating webhooks for a deletion or a connection, which they may deny but not change.
+pub(super) fn consult_mutating(
+    attributes: &Attributes<'_>,
+    old: Option<&Object>,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<(), Box<Status>> {
+    for hook in &mutating_hooks(ctx) {
+        let Some(patch) = ask_mutating_hook(attributes, old, hook, 0, ctx)?.flatten() else { continue };
+        if response::apply_patch(hook, &attributes.object, &patch).ok().as_ref() != Some(&attributes.object) {
+            let name = &hook.name.1;
+            return Err(Box::new(Status::internal(&format!(
+                "admission webhook \"{name}\" attempted to modify the object, which is not supported for this operation"
+            ))));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the webhook's patch, if it has one; `None` if it does not match the request.
+fn ask_mutating_hook(
+    attributes: &Attributes<'_>,
+    old: Option<&Object>,
+    hook: &Hook,
+    round: u8,
+    ctx: &mut AdmissionCtx<'_>,
+) -> Result<Option<Option<Value>>, Box<Status>> {
+    if !hook.should_call(attributes, ctx.store)? {
+        return Ok(None);
+    }
+    let key = CallKey::new(hook, true, round, old);
+    let Some(result) = ctx.calls.result_for(&key).cloned() else {
+        return Err(ctx.calls.enqueue(key, hook, attributes, ctx.store, ctx.random));
+    };
+    let Admitted { patch, warnings } = response::interpret(hook, result)?;
+    ctx.warnings.extend(warnings);
+    Ok(Some(patch))
 }
 
 /// Calls the validating webhooks in parallel.
