@@ -156,7 +156,9 @@ pub(super) fn reference_with_siblings(
 fn convert_references(openapi_version: OpenApiVersion, schema: Value) -> Value {
     match schema {
         Value::Object(mut object) => {
-            let reference = object.remove("$ref");
+            // JSONSchemaProps has a property of this name.
+            let is_reference = object.get("$ref").is_some_and(Value::is_string);
+            let reference = is_reference.then(|| object.remove("$ref")).flatten();
             let rest: Map<_, _> =
                 object.into_iter().map(|(name, inner)| (name, convert_references(openapi_version, inner))).collect();
             match reference.as_ref().and_then(Value::as_str).and_then(|text| text.strip_prefix("#/$defs/")) {
