@@ -37,8 +37,8 @@ pub async fn handle(
     }
     let requested = target.clone();
     let read_cluster = move |cluster: &Cluster| {
-        let name = requested.name.split(':').next().unwrap_or_default();
-        let attributes = Attributes::resource(&credentials.user, "get", "", "nodes", name);
+        let (name, _) = super::proxy::split_name_and_port(&requested.name);
+        let attributes = Attributes::resource(&credentials.user, "get", "", "nodes", &requested.name);
         let attributes = Attributes { subresource: "proxy", ..attributes };
         cluster.authorize(&credentials, &attributes).unwrap_or(Ok(()))?;
         query_kubelet(cluster, name, &format!("/{}", requested.rest))

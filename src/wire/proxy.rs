@@ -46,7 +46,8 @@ pub async fn handle(
     let (requested, verb) = (target.clone(), verb_for_method(&request.method));
     let read_cluster = move |cluster: &Cluster| {
         let user = &credentials.user;
-        let name = requested.name.split(':').next().unwrap_or_default();
+        // As upstream, roles name the whole `scheme:name:port`.
+        let name = &requested.name;
         let attributes =
             Attributes::resource(user, verb, "", &requested.resource, name).in_namespace(&requested.namespace);
         let attributes = Attributes { subresource: "proxy", ..attributes };
@@ -126,7 +127,7 @@ fn verb_for_method(method: &str) -> &'static str {
 }
 
 /// `[scheme:]name[:port]`.
-fn split_name_and_port(name: &str) -> (&str, &str) {
+pub(super) fn split_name_and_port(name: &str) -> (&str, &str) {
     match name.split(':').collect::<Vec<_>>()[..] {
         [_, name, port] => (name, port),
         [name, port] => (name, port),
