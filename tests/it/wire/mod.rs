@@ -14,6 +14,8 @@ mod helm;
 mod kube_rs;
 mod kubectl_parity;
 mod load;
+mod openapi;
+mod proxy;
 mod socket;
 mod streams;
 mod terminal;

@@ -1,0 +1,92 @@
+//! Verbs of the in-process kubectl with several objects, selectors and less common kinds.
+
+use super::{CONFIG_MAPS, assert_transcript, cluster_with, workload};
+use crate::ha::{kubectl, kubectl_with_stdin};
+
+#[test]
+fn rollout_names_the_kind_that_has_no_history() {
+    assert_transcript(
+        &mut cluster_with(CONFIG_MAPS),
+        r#"$ rollout history cm/a
+        error: no history viewer has been implemented for "ConfigMap"
+        $ rollout undo cm/kube-root-ca.crt
+        error: no rollbacker has been implemented for "ConfigMap""#,
+    );
+}
+
+#[test]
+fn one_timeout_ends_the_wait_for_every_object() {
+    let mut cluster = cluster_with(CONFIG_MAPS);
+    for condition in ["condition=Ready", "delete"] {
+        let output = kubectl(&mut cluster, &format!("wait cm/a cm/b --for={condition} --timeout=2s"));
+        assert_eq!(output.matches("timed out waiting for the condition on configmaps/").count(), 2, "{output}");
+    }
+}
+
+#[test]
+fn a_client_dry_run_prints_the_patched_object() {
+    assert_transcript(
+        &mut cluster_with(CONFIG_MAPS),
+        r#"$ patch cm a --dry-run=client -p '{"data":{"k":"1"}}' -o jsonpath={.data.k}
+        1
+        $ patch cm a --dry-run=client --type=json -p '[{"op":"add","path":"/data","value":{"k":"2"}}]' -o jsonpath={.data.k}
+        2
+        $ get cm a -o jsonpath={.data}"#,
+    );
+}
+
+#[test]
+fn a_selector_chooses_among_the_objects_of_a_file() {
+    let mut cluster = cluster_with(CONFIG_MAPS);
+    let mut run = |line| kubectl_with_stdin(&mut cluster, line, Some(CONFIG_MAPS));
+    assert_eq!(run("apply -f - -l tier=db"), "configmap/b unchanged\n");
+    assert_eq!(run("delete -f - -l tier=web -o name"), "configmap/a\n");
+    assert_eq!(run("create -f - -l tier=web"), "configmap/a created\n");
+    assert_eq!(run("apply -f - -l tier=none"), "error: no objects passed to apply\n");
+}
+
+#[test]
+fn every_workload_leads_to_its_pods() {
+    let manifests = [
+        workload("batch/v1", "Job", "once", ""),
+        workload("apps/v1", "DaemonSet", "agent", "selector: {matchLabels: {app: agent}}"),
+        workload("apps/v1", "StatefulSet", "db", "selector: {matchLabels: {app: db}}"),
+        workload("v1", "ReplicationController", "old", ""),
+    ];
+    assert_transcript(
+        &mut cluster_with(&manifests.concat()),
+        "$ logs job/once
+        once
+        $ logs ds/agent
+        agent
+        $ logs rc/old
+        old
+        $ exec sts/db -- hostname
+        db-0
+        $ expose rc old --port=80 -o jsonpath={.spec.selector.app}
+        old",
+    );
+}
+
+#[test]
+fn load_balancer_addresses_are_printed_whole() {
+    let mut cluster = cluster_with(
+        "apiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {type: LoadBalancer, ports: [{port: 80}]}",
+    );
+    let status = r#"{"status":{"loadBalancer":{"ingress":[{"hostname":"a-long-name.lb.example.com"}]}}}"#;
+    kubectl(&mut cluster, &format!("patch svc web --subresource=status -p '{status}'"));
+    let output = kubectl(&mut cluster, "get svc web -o wide");
+    assert!(output.contains(" a-long-name.lb.example.com "), "{output}");
+}
+
+#[test]
+fn describe_shows_a_range_of_ports() {
+    let mut cluster = cluster_with(
+        "apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: range}
+spec: {podSelector: {}, ingress: [{ports: [{port: 80, endPort: 90}]}]}",
+    );
+    let output = kubectl(&mut cluster, "describe netpol range");
+    assert!(output.contains("To Port Range: 80-90/TCP\n"), "{output}");
+}

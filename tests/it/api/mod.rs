@@ -1,0 +1,71 @@
+//! Tests of API behaviour in a whole cluster, written as transcripts.
+
+mod kubectl_verbs;
+mod requests;
+
+use podlab::cluster::Cluster;
+use podlab::engine::{SimDuration, SimTime};
+
+use crate::ha::{cluster, kubectl, kubectl_with_stdin};
+
+fn wait(cluster: &mut Cluster, seconds: u64) {
+    cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
+}
+
+/// A cluster of one node, 20 s after `manifests` were applied.
+fn cluster_with(manifests: &str) -> Cluster {
+    let mut cluster = cluster(1, 1, 1);
+    cluster.run_until(SimTime::from_secs(25));
+    apply(&mut cluster, manifests);
+    cluster
+}
+
+#[track_caller]
+fn apply(cluster: &mut Cluster, manifests: &str) {
+    let output = kubectl_with_stdin(cluster, "apply -f -", Some(manifests));
+    assert!(output.lines().all(|line| line.ends_with(" created") || line.ends_with(" configured")), "{output}");
+    wait(cluster, 20);
+}
+
+/// Runs the lines that begin with `$` (kubectl's arguments, or `sleep SECONDS`); the others are the expected output.
+#[track_caller]
+fn assert_transcript(cluster: &mut Cluster, expected: &str) {
+    let expected: Vec<&str> = expected.trim().lines().map(str::trim).collect();
+    let mut actual = Vec::new();
+    for command in expected.iter().filter_map(|line| line.strip_prefix("$ ")) {
+        actual.push(format!("$ {command}"));
+        match command.strip_prefix("sleep ") {
+            Some(seconds) => wait(cluster, seconds.parse().unwrap()),
+            None => actual.extend(kubectl(cluster, command).lines().map(|line| line.trim().to_owned())),
+        }
+    }
+    assert!(actual == expected, "the transcript was:\n{}", actual.join("\n"));
+}
+
+const CONFIG_MAPS: &str = "apiVersion: v1
+kind: ConfigMap
+metadata: {name: a, labels: {tier: web}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: b, labels: {tier: db}, finalizers: [example.com/keep]}
+";
+
+/// A workload named `name` whose Pods print that name. `spec` goes before the template.
+fn workload(api_version: &str, kind: &str, name: &str, spec: &str) -> String {
+    let restart = if kind == "Job" { "Never" } else { "Always" };
+    format!(
+        "---
+apiVersion: {api_version}
+kind: {kind}
+metadata: {{name: {name}}}
+spec:
+  {spec}
+  template:
+    metadata: {{labels: {{app: {name}}}}}
+    spec:
+      restartPolicy: {restart}
+      containers: [{{name: main, image: 'busybox:1.36', command: [sh, -c, 'echo {name}; sleep 9999']}}]
+"
+    )
+}

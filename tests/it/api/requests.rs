@@ -1,0 +1,74 @@
+//! Requests to an API server alone: selectors, deletions and admission.
+
+use serde_json::{Value, json};
+
+use podlab::apiserver::{Body, Payload, Request, Standalone, Verb};
+use podlab::engine::SimTime;
+use podlab::model::{Kind, yaml};
+
+pub(super) fn request(verb: Verb, kind: Kind, name: &str) -> Request {
+    Standalone::request(verb, kind, if kind.is_namespaced() { "default" } else { "" }, name)
+}
+
+pub(super) fn selecting(verb: Verb, kind: Kind, fields: &str) -> Request {
+    let mut request = request(verb, kind, "");
+    request.options.field_selector = Some(fields.into());
+    request
+}
+
+/// The object, the names in the list, or the error message.
+pub(super) fn send(server: &mut Standalone, request: Request) -> Value {
+    match server.call(request).map(|response| response.payload) {
+        Ok(Payload::Object(object)) => object.to_value(),
+        Ok(Payload::List(list)) => list.items.iter().map(|item| item.name()).collect(),
+        Ok(_) => Value::Null,
+        Err(status) => status.message.into(),
+    }
+}
+
+pub(super) fn create(server: &mut Standalone, kind: Kind, manifest: &str) -> Value {
+    let value = yaml::read("manifest", manifest).unwrap().remove(0).value;
+    send(server, request(Verb::Create, kind, "").body(Body::Manifest(value)))
+}
+
+/// A server with the ConfigMap `a` and a webhook whose Service is missing.
+fn server_with_webhook(kind: Kind, operation: &str, resource: &str) -> Standalone {
+    let mut server = Standalone::new(SimTime::ZERO);
+    create(&mut server, Kind::ConfigMap, "metadata: {name: a}");
+    let configuration = format!(
+        "metadata: {{name: guard}}
+webhooks:
+- name: guard.podlab.dev
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig: {{service: {{name: guard, namespace: default}}}}
+  rules: [{{apiGroups: [''], apiVersions: [v1], operations: [{operation}], resources: [{resource}]}}]"
+    );
+    assert!(create(&mut server, kind, &configuration).is_object());
+    server
+}
+
+#[track_caller]
+fn assert_webhook_was_called(answer: &Value) {
+    assert!(answer.to_string().contains("failed calling webhook"), "{answer}");
+}
+
+#[test]
+fn a_name_narrows_the_field_selector() {
+    let mut server = Standalone::new(SimTime::ZERO);
+    let mut list = |fields| send(&mut server, selecting(Verb::List, Kind::Namespace, fields).named("default"));
+    assert_eq!(list("status.phase=Active"), json!(["default"]));
+    assert_eq!(list("status.phase=Terminating"), json!([]));
+}
+
+#[test]
+fn deleting_a_collection_reports_the_object_that_stays() {
+    let mut server = server_with_webhook(Kind::ValidatingWebhookConfiguration, "DELETE", "configmaps");
+    assert_webhook_was_called(&send(&mut server, request(Verb::DeleteCollection, Kind::ConfigMap, "")));
+}
+
+#[test]
+fn mutating_webhooks_are_asked_about_deletions() {
+    let mut server = server_with_webhook(Kind::MutatingWebhookConfiguration, "DELETE", "configmaps");
+    assert_webhook_was_called(&send(&mut server, request(Verb::Delete, Kind::ConfigMap, "a")));
+}
