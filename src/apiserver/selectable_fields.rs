@@ -36,6 +36,14 @@ pub(super) fn supported(kind: Kind) -> &'static [&'static str] {
             "involvedObject.fieldPath",
             "reason",
             "reportingComponent",
+            "reportingController",
+            "regarding.kind",
+            "regarding.namespace",
+            "regarding.name",
+            "regarding.uid",
+            "regarding.apiVersion",
+            "regarding.resourceVersion",
+            "regarding.fieldPath",
             "source",
             "type",
             "metadata.name",
@@ -44,7 +52,11 @@ pub(super) fn supported(kind: Kind) -> &'static [&'static str] {
         Kind::Namespace => &["status.phase", "metadata.name"],
         Kind::Secret => &["type", "metadata.name", "metadata.namespace"],
         Kind::Service => &["metadata.namespace", "metadata.name", "spec.clusterIP", "spec.type"],
-        Kind::ReplicaSet => &["metadata.name", "metadata.namespace", "status.replicas"],
+        Kind::CertificateSigningRequest => &["metadata.name", "spec.signerName"],
+        Kind::Job => &["metadata.name", "metadata.namespace", "status.successful"],
+        Kind::ResourceSlice => &["metadata.name", "spec.nodeName", "spec.driver"],
+        Kind::Custom(kind) => &kind.definition().selectable_fields,
+        Kind::ReplicaSet | Kind::ReplicationController => &["metadata.name", "metadata.namespace", "status.replicas"],
         Kind::PersistentVolume => &["metadata.name"],
         _ => COMMON_FIELDS,
     }
@@ -68,6 +80,21 @@ pub(super) fn value<'o>(object: &'o Object, field: &str) -> Option<Cow<'o, str>>
         Object::Secret(secret) if field == "type" => borrowed(&secret.type_),
         Object::Service(service) if field == "spec.clusterIP" => borrowed(&service.spec.as_ref()?.cluster_ip),
         Object::Service(service) if field == "spec.type" => borrowed(&service.spec.as_ref()?.type_),
+        Object::CertificateSigningRequest(request) if field == "spec.signerName" => {
+            Some(request.spec.signer_name.as_str().into())
+        }
+        Object::Job(job) if field == "status.successful" => {
+            Some(job.status.as_ref().and_then(|status| status.succeeded).unwrap_or(0).to_string().into())
+        }
+        Object::ResourceSlice(slice) if field == "spec.nodeName" => borrowed(&slice.spec.node_name),
+        Object::ResourceSlice(slice) if field == "spec.driver" => Some(slice.spec.driver.as_str().into()),
+        Object::Custom(object) => {
+            let value = object.get_path(field).filter(|value| !value.is_null())?;
+            Some(value.as_str().map_or_else(|| value.to_string().into(), Cow::Borrowed))
+        }
+        Object::ReplicationController(controller) if field == "status.replicas" => {
+            Some(controller.status.as_ref().map_or(0, |status| status.replicas).to_string().into())
+        }
         Object::ReplicaSet(set) if field == "status.replicas" => {
             Some(set.status.as_ref().map_or(0, |status| status.replicas).to_string().into())
         }
@@ -97,15 +124,15 @@ fn pod_field<'o>(pod: &'o Pod, field: &str) -> Option<Cow<'o, str>> {
 fn event_field<'o>(event: &'o Event, field: &str) -> Option<Cow<'o, str>> {
     let involved = &event.involved_object;
     match field {
-        "involvedObject.kind" => borrowed(&involved.kind),
-        "involvedObject.namespace" => borrowed(&involved.namespace),
-        "involvedObject.name" => borrowed(&involved.name),
-        "involvedObject.uid" => borrowed(&involved.uid),
-        "involvedObject.apiVersion" => borrowed(&involved.api_version),
-        "involvedObject.resourceVersion" => borrowed(&involved.resource_version),
-        "involvedObject.fieldPath" => borrowed(&involved.field_path),
+        "involvedObject.kind" | "regarding.kind" => borrowed(&involved.kind),
+        "involvedObject.namespace" | "regarding.namespace" => borrowed(&involved.namespace),
+        "involvedObject.name" | "regarding.name" => borrowed(&involved.name),
+        "involvedObject.uid" | "regarding.uid" => borrowed(&involved.uid),
+        "involvedObject.apiVersion" | "regarding.apiVersion" => borrowed(&involved.api_version),
+        "involvedObject.resourceVersion" | "regarding.resourceVersion" => borrowed(&involved.resource_version),
+        "involvedObject.fieldPath" | "regarding.fieldPath" => borrowed(&involved.field_path),
         "reason" => borrowed(&event.reason),
-        "reportingComponent" => borrowed(&event.reporting_component),
+        "reportingComponent" | "reportingController" => borrowed(&event.reporting_component),
         "source" => event
             .source
             .as_ref()

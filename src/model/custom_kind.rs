@@ -37,6 +37,8 @@ pub struct CustomInfo {
     pub has_status: bool,
     /// The paths of the `scale` subresource.
     pub scale: Option<CustomResourceSubresourceScale>,
+    /// What a field selector may name, such as `spec.color`.
+    pub selectable_fields: Vec<&'static str>,
 }
 
 /// Type and JSONPath of a printer column.
@@ -70,6 +72,7 @@ static ANY: CustomInfo = CustomInfo {
     schema: None,
     has_status: false,
     scale: None,
+    selectable_fields: Vec::new(),
 };
 
 impl CustomKind {
@@ -203,6 +206,8 @@ fn build_info(
     };
     let also: Vec<_> = all.iter().filter(|other| **other != name).map(|other| (group, *other)).collect();
     let singular = names.singular.clone().unwrap_or_else(|| names.kind.to_lowercase());
+    let selectable =
+        version.selectable_fields.iter().flatten().map(|field| leak_str(field.json_path.trim_start_matches('.')));
     let (columns, cells) = printer_columns(version.additional_printer_columns.as_deref().unwrap_or_default());
     CustomInfo {
         info: KindInfo {
@@ -223,6 +228,7 @@ fn build_info(
         schema: version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.clone()),
         has_status,
         scale,
+        selectable_fields: ["metadata.name", "metadata.namespace"].into_iter().chain(selectable).collect(),
     }
 }
 

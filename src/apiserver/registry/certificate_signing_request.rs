@@ -107,7 +107,7 @@ pub(crate) fn set_requester(request: &mut CertificateSigningRequest, user: &User
     spec.extra = Some(extra.collect()).filter(|extra: &std::collections::BTreeMap<_, _>| !extra.is_empty());
 }
 
-/// Applies an update of the `approval` subresource, which changes only the conditions.
+/// Applies an update of the `approval` subresource, which changes only the metadata and the conditions.
 ///
 /// # Errors
 /// 422 for a decision that contradicts itself or an earlier one.
@@ -130,6 +130,7 @@ pub(crate) fn update_approval(
         return Err(Box::new(errors.into_status(Kind::CertificateSigningRequest, old.metadata.name())));
     }
     let mut result = old.clone();
+    result.metadata.clone_from(&sent.metadata);
     result.status.get_or_insert_default().conditions = Some(conditions).filter(|conditions| !conditions.is_empty());
     Ok(result)
 }

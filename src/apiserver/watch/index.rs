@@ -52,7 +52,7 @@ impl Index {
     }
 
     fn bucket(&mut self, selection: &Selection) -> &mut BTreeSet<WatchId> {
-        if let Some(node) = selection.required_value("spec.nodeName") {
+        if let Some(node) = selection.required_value("spec.nodeName").filter(|_| selection.kind() == Pod::KIND) {
             self.by_node.entry(node.into()).or_default()
         } else if let Some(name) = selection.required_value("metadata.name") {
             self.by_name.entry(name.into()).or_default()

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use podlab::apiserver::{Body, Payload, Request, Standalone, Verb};
+use podlab::apiserver::{Body, PatchType, Payload, Request, Standalone, Subresource, Verb};
 use podlab::engine::SimTime;
 use podlab::model::{Kind, yaml};
 
@@ -71,4 +71,44 @@ fn deleting_a_collection_reports_the_object_that_stays() {
 fn mutating_webhooks_are_asked_about_deletions() {
     let mut server = server_with_webhook(Kind::MutatingWebhookConfiguration, "DELETE", "configmaps");
     assert_webhook_was_called(&send(&mut server, request(Verb::Delete, Kind::ConfigMap, "a")));
+}
+
+#[test]
+fn a_connection_is_admitted_whatever_its_method() {
+    for kind in [Kind::MutatingWebhookConfiguration, Kind::ValidatingWebhookConfiguration] {
+        let mut server = server_with_webhook(kind, "CONNECT", "pods/attach");
+        create(&mut server, Kind::Pod, "metadata: {name: a}\nspec: {nodeName: a, containers: [{name: a, image: a}]}");
+        for verb in [Verb::Get, Verb::Create] {
+            let attach = request(verb, Kind::Pod, "a").part(Subresource::Attach).body(Body::Attach(Default::default()));
+            assert_webhook_was_called(&send(&mut server, attach));
+        }
+    }
+}
+
+#[test]
+fn signing_requests_are_selected_by_signer_and_annotated_on_approval() {
+    let (mut server, kind) = (Standalone::new(SimTime::ZERO), Kind::CertificateSigningRequest);
+    let pem = b"-----BEGIN CERTIFICATE REQUEST-----\n-----END CERTIFICATE REQUEST-----";
+    let pem = json!(podlab::model::ByteString(pem.to_vec()));
+    for name in ["a", "b"] {
+        let spec = format!("{{request: {pem}, signerName: example.com/{name}, usages: [any]}}");
+        create(&mut server, kind, &format!("metadata: {{name: {name}}}\nspec: {spec}"));
+    }
+    assert_eq!(send(&mut server, selecting(Verb::List, kind, "spec.signerName=example.com/b")), json!(["b"]));
+    let patch = Body::Patch(PatchType::Merge, json!({"metadata": {"annotations": {"seen": "yes"}}}));
+    let patched = send(&mut server, request(Verb::Patch, kind, "a").part(Subresource::Approval).body(patch));
+    assert_eq!(patched["metadata"]["annotations"]["seen"], "yes");
+}
+
+#[test]
+fn events_are_selected_by_the_names_of_their_own_group() {
+    let mut server = Standalone::new(SimTime::ZERO);
+    create(
+        &mut server,
+        Kind::Event,
+        "metadata: {name: a}\nreportingComponent: c\ninvolvedObject: {namespace: default, name: web}",
+    );
+    let mut list = |fields| send(&mut server, selecting(Verb::List, Kind::Event, fields));
+    assert_eq!(list("reportingController=c,regarding.name=web"), json!(["a"]));
+    assert_eq!(list("reportingController=d"), json!([]));
 }

@@ -4,6 +4,8 @@
 //! internal type moves fields that all versions share to the top level, so their errors have paths such as
 //! `spec.validation.openAPIV3Schema`.
 
+use std::collections::BTreeSet;
+
 use crate::field_errors::Errors;
 use crate::registry::internal_form;
 use crate::registry::pod_spec::validate_one_of;
@@ -11,11 +13,14 @@ use podlab_model::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceDefinition, CustomResourceDefinitionSpec,
     CustomResourceDefinitionVersion, CustomResourceValidation, JSONSchemaProps,
 };
-use podlab_model::custom_schema::{child_path, items};
+use podlab_model::custom_schema::{self, child_path, items};
 use podlab_model::{Meta, names};
 
 /// Source: `customResourceColumnDefinitionTypes`.
 const COLUMN_TYPES: [&str; 5] = ["boolean", "date", "integer", "number", "string"];
+
+/// Source: `MaxSelectableFields`.
+const SELECTABLE_FIELDS_MAX: i64 = 8;
 
 pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Errors) {
     let (spec, names) = (&definition.spec, &definition.spec.names);
@@ -107,6 +112,8 @@ fn validate_versions(spec: &CustomResourceDefinitionSpec, errors: &mut Errors) {
         } else if has_schema {
             validate_schema(version.schema.as_ref(), &format!("{field}.schema.openAPIV3Schema"), errors);
         }
+        let is_shared = all_versions_share(spec, |version| &version.selectable_fields);
+        validate_selectable_fields(version, if is_shared { "spec" } else { &field }, errors);
         if has_columns {
             validate_columns(version.additional_printer_columns.as_deref(), &field, errors);
         }
@@ -188,6 +195,28 @@ fn validate_columns(columns: Option<&[CustomResourceColumnDefinition]>, field: &
                 errors.invalid(format_args!("{field}.JSONPath"), path, "must be a simple json path starting with .")
             }
         }
+    }
+}
+
+fn validate_selectable_fields(version: &CustomResourceDefinitionVersion, field: &str, errors: &mut Errors) {
+    const NOT_SCALAR: &str = "must point to a field of type string, boolean or integer. Enum string fields and strings \
+                              with formats are allowed.";
+    let Some(root) = version.schema.as_ref().and_then(|schema| schema.open_api_v3_schema.as_ref()) else { return };
+    let mut seen = BTreeSet::new();
+    for (index, one) in version.selectable_fields.iter().flatten().enumerate() {
+        let (at, path) = (format!("{field}.selectableFields[{index}].jsonPath"), one.json_path.as_str());
+        let schema = path.strip_prefix('.').and_then(|steps| steps.split('.').try_fold(root, custom_schema::field));
+        match schema.map(|schema| schema.type_.as_deref()) {
+            None if path.is_empty() => errors.required(at, ""),
+            None => errors.invalid(at, path, "is an invalid path: does not refer to a valid field"),
+            _ if path.starts_with(".metadata.") => errors.invalid(at, path, "must not point to fields in metadata"),
+            _ if !seen.insert(path) => errors.duplicate(at, path),
+            Some(Some("string" | "boolean" | "integer")) => {}
+            Some(_) => errors.invalid(at, path, NOT_SCALAR),
+        }
+    }
+    if seen.len() as i64 > SELECTABLE_FIELDS_MAX {
+        errors.too_many(format_args!("{field}.selectableFields"), seen.len() as i64, SELECTABLE_FIELDS_MAX);
     }
 }
 
