@@ -2,16 +2,15 @@
 //!
 //! Source: `apiextensions-apiserver/pkg/apiserver/customresource_handler.go`.
 
-use std::sync::Arc;
-
 use podlab_etcd::Store;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
 use podlab_model::metrics;
-use podlab_model::{CustomKind, Kind, Meta, Object};
+use podlab_model::{Kind, Meta};
 
 use super::admission::{lookup, lookup_all};
-use super::request::{Body, Payload, Request, Verb};
+use super::conversion;
+use super::request::{Body, Request, Verb};
 use super::status::{Reason, Status};
 use super::stored::Stored;
 
@@ -43,7 +42,7 @@ pub(super) fn resolve_kind(request: &mut Request, store: &Store<Stored>) -> Resu
     }
     request.kind = Kind::Custom(kind);
     if let Body::Object(object) | Body::StatusOf(object) = &mut request.body {
-        convert_object(object, kind);
+        conversion::relabel(object, request.kind);
     }
     Ok(())
 }
@@ -53,22 +52,4 @@ pub(super) fn find_served_kind(api_version: &str, kind: &str, store: &Store<Stor
     let served = definitions.iter().filter(|definition| is_established(definition));
     let mut kinds = served.flat_map(|definition| kinds_of(definition));
     kinds.find(|one| one.info().matches_gvk(api_version, kind))
-}
-
-/// Converts objects to the requested version. Only the conversion strategy `None` is modelled, so nothing else changes.
-pub(super) fn convert_payload(payload: &mut Payload, kind: Kind) {
-    let Kind::Custom(kind) = kind else { return };
-    match payload {
-        Payload::Object(object) => convert_object(object, kind),
-        Payload::List(list) => list.items.iter_mut().for_each(|object| convert_object(object, kind)),
-        _ => {}
-    }
-}
-
-fn convert_object(object: &mut Object, kind: CustomKind) {
-    if let Object::Custom(object) = object
-        && !std::ptr::eq(object.kind.definition(), kind.definition())
-    {
-        Arc::make_mut(object).kind = kind;
-    }
 }

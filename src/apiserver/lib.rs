@@ -18,6 +18,7 @@ mod allocation;
 mod authentication;
 pub mod authorization;
 mod bootstrap;
+mod conversion;
 mod custom_resources;
 mod decode;
 mod deprecation;

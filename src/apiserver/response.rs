@@ -134,6 +134,16 @@ pub enum WatchEventKind {
     Bookmark,
 }
 
+impl Payload {
+    pub(super) fn objects_mut(&mut self) -> &mut [Object] {
+        match self {
+            Self::Object(object) => std::slice::from_mut(object),
+            Self::List(list) => &mut list.items,
+            _ => &mut [],
+        }
+    }
+}
+
 impl From<Payload> for Response {
     fn from(payload: Payload) -> Self {
         Self { payload, warnings: Vec::new(), is_new: false }

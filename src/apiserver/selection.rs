@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use podlab_model::{FieldSelector, Kind, Meta, Object, Selector};
 
+use super::conversion;
 use super::request::Request;
 use super::selectable_fields;
 use super::status::Status;
@@ -64,6 +65,22 @@ impl Selection {
     pub(super) fn matches(&self, object: &Object) -> bool {
         (self.namespace.is_empty() || *self.namespace == *object.namespace())
             && (self.labels.is_empty() || self.labels.matches(object.meta().label_map()))
-            && (self.fields.is_empty() || self.fields.matches(|field| selectable_fields::value(object, field)))
+            && (self.fields.is_empty() || self.matches_fields(object))
+    }
+
+    /// An object that a webhook has yet to convert passes; it is checked again afterwards.
+    fn matches_fields(&self, object: &Object) -> bool {
+        if !conversion::is_needed(object, self.kind) {
+            return self.fields.matches(|field| selectable_fields::value(object, field));
+        }
+        let mut served = object.clone();
+        conversion::relabel(&mut served, self.kind);
+        conversion::has_webhook(self.kind) || self.matches_fields(&served)
+    }
+
+    /// Takes over the new definition of its custom kind, if that still serves its version.
+    pub(super) fn follow_definition(&mut self, served: &[Kind]) {
+        let same = served.iter().find(|kind| **kind == self.kind && kind.info().version == self.kind.info().version);
+        self.kind = same.copied().unwrap_or(self.kind);
     }
 }

@@ -7,7 +7,7 @@ use podlab_etcd::{AdminResponse, Event, RequestId, Revision, Store};
 use podlab_model::{Kind, Object};
 
 use super::bootstrap::bootstrap_objects;
-use super::effect::{Ctx, Effect, Inbound};
+use super::effect::{Ctx, Effect, Inbound, WebhookCall, WebhookCallResult};
 use super::request::{Body, CallId, Caller, Outcome, Request, User, Verb, WatchEvent};
 use super::server::ApiServer;
 use super::status::Status;
@@ -21,6 +21,7 @@ pub struct Standalone {
     trace: Trace,
     now: SimTime,
     next_call_id: u64,
+    webhook: Option<fn(&WebhookCall) -> WebhookCallResult>,
     outcomes: Vec<(CallId, Outcome)>,
     watch_events: Vec<(CallId, Vec<WatchEvent>)>,
     closed_watches: Vec<(CallId, Option<Box<Status>>)>,
@@ -38,6 +39,7 @@ impl Standalone {
             trace: Trace::default(),
             now,
             next_call_id: 0,
+            webhook: None,
             outcomes: Vec::new(),
             watch_events: Vec::new(),
             closed_watches: Vec::new(),
@@ -48,6 +50,11 @@ impl Standalone {
         }
         standalone.add_account("default");
         standalone
+    }
+
+    /// Lets a function answer all webhook calls, which otherwise time out.
+    pub fn set_webhook(&mut self, webhook: fn(&WebhookCall) -> WebhookCallResult) {
+        self.webhook = Some(webhook);
     }
 
     /// Creates the `default` ServiceAccount in a namespace, as the controller would.
@@ -180,8 +187,13 @@ impl Standalone {
                 let result = self.store.compact(revision).map(|()| AdminResponse::Compacted(revision));
                 self.deliver_etcd_response(request, result, effects);
             }
-            // There is no network, so webhook calls time out.
-            Effect::CallWebhook(_) => {}
+            Effect::CallWebhook(call) => {
+                if let Some(webhook) = self.webhook {
+                    self.with_server(effects, |server, ctx| {
+                        server.on_webhook_result(call.request, call.number, webhook(&call), ctx)
+                    });
+                }
+            }
             Effect::Respond { call_id, outcome, .. } => self.outcomes.push((call_id, outcome)),
             Effect::Watch { call_id, events, .. } => self.watch_events.push((call_id, events)),
             Effect::WatchClosed { call_id, status, .. } => self.closed_watches.push((call_id, status)),

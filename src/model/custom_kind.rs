@@ -13,7 +13,7 @@ use std::sync::{Mutex, PoisonError};
 use super::apiextensions::{
     CustomResourceColumnDefinition, CustomResourceDefinition, CustomResourceDefinitionNames,
     CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, CustomResourceSubresourceScale,
-    CustomResourceSubresourceStatus, CustomResourceSubresources, JSONSchemaProps,
+    CustomResourceSubresourceStatus, CustomResourceSubresources, JSONSchemaProps, WebhookConversion,
 };
 use super::jsonpath::Template;
 use super::kind::{Column, Kind, KindInfo, Scope};
@@ -39,6 +39,8 @@ pub struct CustomInfo {
     pub scale: Option<CustomResourceSubresourceScale>,
     /// What a field selector may name, such as `spec.color`.
     pub selectable_fields: Vec<&'static str>,
+    /// Set if the conversion strategy is `Webhook`.
+    pub conversion: Option<WebhookConversion>,
 }
 
 /// Type and JSONPath of a printer column.
@@ -72,6 +74,7 @@ static ANY: CustomInfo = CustomInfo {
     schema: None,
     has_status: false,
     scale: None,
+    conversion: None,
     selectable_fields: Vec::new(),
 };
 
@@ -229,6 +232,7 @@ fn build_info(
         has_status,
         scale,
         selectable_fields: ["metadata.name", "metadata.namespace"].into_iter().chain(selectable).collect(),
+        conversion: spec.conversion.as_ref().and_then(|conversion| conversion.webhook.clone()),
     }
 }
 

@@ -12,7 +12,7 @@ use super::pod_spec::validate_one_of;
 
 /// Source: `SetDefaults_ValidatingWebhook`, in seconds.
 const DEFAULT_TIMEOUT_SECONDS: i32 = 10;
-const DEFAULT_SERVICE_PORT: i32 = 443;
+pub(super) const DEFAULT_SERVICE_PORT: i32 = 443;
 
 /// Implements [`Strategy`] for a validating or mutating webhook configuration.
 macro_rules! webhooks {

@@ -8,6 +8,7 @@ use crate::status::{Reason, Status};
 use crate::verbs;
 
 use super::ApiServer;
+use super::conversions::Unconverted;
 use super::pending::Pending;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +29,11 @@ impl ApiServer {
     /// Starts a deletion for each selected object.
     pub(super) fn delete_collection(&mut self, pending: Pending, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         let list = verbs::list::read(&pending.inbound.request, ctx.store)?;
+        self.convert(pending, Unconverted::Payload(Box::new(Payload::List(list))), ctx);
+        Ok(())
+    }
+
+    pub(super) fn delete_items(&mut self, pending: &Pending, list: &List, ctx: &mut Ctx<'_>) {
         self.next_collection += 1;
         let id = CollectionId(self.next_collection);
         self.collections.push(CollectionDeletion { id, pending: pending.clone(), list: list.clone(), error: None });
@@ -43,7 +49,6 @@ impl ApiServer {
         }
 
         self.finish_collection_deletions(ctx);
-        Ok(())
     }
 
     /// An object that somebody else has deleted meanwhile is no failure.

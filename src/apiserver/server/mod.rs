@@ -3,8 +3,9 @@
 //! A write is first attempted on the cached state. If it is rejected, or etcd reports that the object has changed, it is
 //! retried on the live state (upstream's `GuaranteedUpdate` with its cached first try).
 //!
-//! Reading order: this file, `pending`, `read`, `write`, `webhooks`, `delete_collection`, `event_lease`, `timers`.
+//! Reading order: this file, `pending`, `read`, `write`, `webhooks`, `conversions`, `delete_collection`, `event_lease`, `timers`.
 
+mod conversions;
 mod delete_collection;
 mod event_lease;
 mod pending;
@@ -191,7 +192,7 @@ impl ApiServer {
             (Stage::Startup, result) => self.ready |= result.is_ok(),
             (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Recheck, Ok(_)) => self.recheck(pending, ctx),
-            (_, Ok(_)) => Self::serve_read(pending, ctx),
+            (_, Ok(_)) => self.serve_read(pending, ctx),
         }
         self.finish_collection_deletions(ctx);
     }
@@ -216,6 +217,7 @@ impl ApiServer {
             self.dynamic_admission_cache = None;
         }
         self.watches.fan_out(events, ctx.effects);
+        self.convert_watch_events(ctx);
         self.resume_revision_waiters(revision, ctx);
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::admission::webhook::calls::{Call, Calls};
-use crate::custom_resources;
+use crate::conversion;
 use crate::deprecation;
 use crate::effect::{Ctx, Effect, Inbound};
 use crate::request::{CallId, Caller, Payload, Request, Response, User, Verb};
@@ -14,6 +14,7 @@ use podlab_etcd::{RequestId, Revision};
 use podlab_model::Kind;
 
 use super::ApiServer;
+use super::conversions::Unconverted;
 use super::delete_collection::CollectionId;
 use super::timers::Timer;
 
@@ -41,6 +42,8 @@ pub(super) struct Pending {
     pub(super) random: Option<Stream>,
     /// The `deletecollection` request that this deletion belongs to.
     pub(super) collection: Option<CollectionId>,
+    /// What waits for conversion webhooks, unless it is a write attempt.
+    pub(super) unconverted: Option<Box<Unconverted>>,
     deadline: SimTime,
 }
 
@@ -88,12 +91,13 @@ impl Pending {
             calls: Calls::default(),
             random: None,
             collection: None,
+            unconverted: None,
             deadline,
         }
     }
 
     /// A placeholder for an etcd request that the server makes for itself.
-    fn internal(stage: Stage) -> Self {
+    pub(super) fn internal(stage: Stage) -> Self {
         let user = Arc::new(User::new("system:apiserver", &[User::MASTERS]));
         let agent: Arc<str> = "kube-apiserver".into();
         let request = Request::new(&user, &agent, Verb::Get, Kind::Namespace, "");
@@ -174,7 +178,7 @@ impl ApiServer {
             let kind = request.kind;
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
             let outcome = payload.map(|mut payload| {
-                custom_resources::convert_payload(&mut payload, kind);
+                payload.objects_mut().iter_mut().for_each(|object| conversion::relabel(object, kind));
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
                 let warnings = deprecated.into_iter().chain(pending.warnings).collect();

@@ -43,24 +43,24 @@ impl ApiServer {
             Some(wanted) if wanted > ctx.store.revision().0 => {
                 self.wait_for_revision(pending, Revision(wanted), ctx);
             }
-            Some(_) => Self::serve_read(pending, ctx),
+            Some(_) => self.serve_read(pending, ctx),
         }
         Ok(())
     }
 
-    pub(super) fn serve_read(pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn serve_read(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
         let payload = match (request.verb, request.subresource) {
             (_, subresource) if subresource.is_stream() => verbs::proxy::locate(request, ctx.store),
             (Verb::List, _) => list::read(request, ctx.store).map(Payload::List),
             _ => verbs::get::read(request, ctx.store),
         };
-        Self::respond(pending, payload, ctx);
+        self.respond_converted(pending, payload, ctx);
     }
 
     pub(super) fn on_revision_reached(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
         if pending.inbound.request.verb != Verb::Watch {
-            return Self::serve_read(pending, ctx);
+            return self.serve_read(pending, ctx);
         }
         if let Err(status) = self.watch(pending.inbound.clone(), ctx) {
             self.reject(&pending, status, ctx);
@@ -88,11 +88,11 @@ impl ApiServer {
         };
         let (caller, call_id, managed_fields) = (inbound.caller, inbound.ticket, options.managed_fields);
         let selection = Selection::from_request(&inbound.request)?;
-        let mut events = match start {
-            WatchStart::InitialEvents => watch::initial_events(ctx.store, &selection, managed_fields),
+        let changes = match start {
+            WatchStart::InitialEvents => watch::initial_changes(ctx.store, &selection),
             WatchStart::Now => Vec::new(),
             WatchStart::After(wanted) => {
-                let Some(missed) = watch::events_since(ctx.store, &selection, wanted, managed_fields) else {
+                let Some(missed) = watch::changes_since(ctx.store, &selection, wanted) else {
                     let message = format!("too old resource version: {wanted} ({})", ctx.store.compacted());
                     let expired = Box::new(Status::new(410, Reason::Expired, message));
                     // Once a watch is accepted, errors are delivered as watch events. Source: `Cacher.Watch`, `newErrWatcher`.
@@ -103,9 +103,8 @@ impl ApiServer {
                 missed
             }
         };
-        if start == WatchStart::InitialEvents && options.bookmarks {
-            events.push(watch::initial_events_end(selection.kind(), current));
-        }
+        let bookmark = (start == WatchStart::InitialEvents && options.bookmarks)
+            .then(|| watch::initial_events_end(selection.kind(), current));
         let default_timeout = self.random.between(WATCH_TIMEOUT, WATCH_TIMEOUT * 2);
         let timeout =
             options.timeout_seconds.filter(|seconds| *seconds > 0).map_or(default_timeout, SimDuration::from_secs);
@@ -113,13 +112,12 @@ impl ApiServer {
             self.timers.insert((ctx.now + timeout, Timer::WatchTimeout));
         }
         let (until, bookmarks, seen) = (ctx.now + timeout, options.bookmarks, wanted.max(current));
-        self.watches.open(NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields });
+        let id = self.watches.open(NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields });
         let warnings = deprecation::warning(inbound.request.kind).map(Arc::from).into_iter().collect();
         let outcome = Ok(Response { payload: Payload::Watching, warnings, is_new: false });
         ctx.effects.push(Effect::Respond { caller, call_id, outcome });
-        if !events.is_empty() {
-            ctx.effects.push(Effect::Watch { caller, call_id, events });
-        }
+        self.watches.send_past(id, changes, bookmark, ctx.effects);
+        self.convert_watch_events(ctx);
         Ok(())
     }
 }

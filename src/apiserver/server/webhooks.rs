@@ -1,4 +1,4 @@
-//! Sends admission webhook calls, collects their results or timeouts, and then retries the write.
+//! Sends webhook calls, collects their results or timeouts, and then resumes the request.
 
 use crate::admission;
 use crate::admission::webhook::calls::Call;
@@ -53,7 +53,7 @@ impl ApiServer {
     /// Handles the result of [`Effect::CallWebhook`].
     pub fn on_webhook_result(&mut self, id: RequestId, number: u32, result: WebhookCallResult, ctx: &mut Ctx<'_>) {
         self.finish_webhook_call(id, number, ctx, |call| match (result, &call.to) {
-            (WebhookCallResult::Responded { status, body }, _) => response::parse(status, &body, &call.uid),
+            (WebhookCallResult::Responded { status, body }, _) => response::parse(status, &body, call),
             (WebhookCallResult::Refused, Ok(to)) => {
                 Err(call.error_message(&format!("dial tcp {to}: connect: connection refused")))
             }
@@ -86,10 +86,14 @@ impl ApiServer {
         if is_done && let Some(pending) = self.take_pending(id) {
             self.resume_after_webhooks(pending, is_live, ctx);
             self.finish_collection_deletions(ctx);
+            self.convert_watch_events(ctx);
         }
     }
 
     fn resume_after_webhooks(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
+        if let Some(unconverted) = pending.unconverted.take() {
+            return self.convert(pending, *unconverted, ctx);
+        }
         // An attempt that stopped for webhooks does not count.
         pending.attempts -= 1;
         let cached = write::cached_entry(&pending.inbound, ctx);

@@ -8,7 +8,7 @@ use crate::request::{Body, Payload, Subresource, Verb};
 use crate::status::{Reason, Status};
 use crate::stored::Stored;
 use crate::verbs::{self, CurrentEntry, Reply, Step, Write, WriteCtx};
-use crate::{admission, quota_writes, storage_key};
+use crate::{admission, conversion, quota_writes, storage_key};
 use podlab_engine::{Seed, SimDuration};
 use podlab_etcd::{EtcdError, OpResponse, RequestId, Txn, TxnResponse};
 use podlab_model::{Kind, Meta, Object};
@@ -30,7 +30,7 @@ impl ApiServer {
         match (std::mem::replace(&mut pending.stage, Stage::Recheck), result) {
             (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Store(write), Ok(response)) if response.succeeded => {
-                Self::on_write_committed(pending, &write, &response, ctx)
+                self.on_write_committed(pending, &write, &response, ctx)
             }
             (Stage::Store(write), Ok(response)) => self.on_write_conflict(pending, &write, &response, ctx),
             (Stage::ChargeQuota(mut write), Ok(response)) if response.succeeded => {
@@ -78,11 +78,12 @@ impl ApiServer {
         pending.warnings.clear();
         pending.is_new = current.is_none();
         let has_dynamic_admission = self.has_dynamic_admission(ctx);
-        if has_dynamic_admission && pending.random.is_none() {
+        let may_call_webhooks = has_dynamic_admission || conversion::has_webhook(pending.inbound.request.kind);
+        if may_call_webhooks && pending.random.is_none() {
             pending.random = Some(Seed(self.random.bits()).stream("request"));
         }
         let mut request_random = pending.random.clone();
-        let owned_body = take_body(&mut pending, has_dynamic_admission);
+        let owned_body = take_body(&mut pending, may_call_webhooks);
         let mut work = WriteCtx {
             now: ctx.now,
             store: ctx.store,
@@ -109,7 +110,7 @@ impl ApiServer {
         match step {
             Ok(Step::Write(write)) => self.propose_next(pending, write, ctx),
             Ok(Step::Respond(payload)) if is_live || pending.inbound.request.options.dry_run => {
-                Self::respond(pending, Ok(payload), ctx);
+                self.respond_converted(pending, Ok(payload), ctx);
             }
             Err(status) if is_live || is_final(&pending, &status) => self.reject_or_retry_later(pending, status, ctx),
             // A no-op or a rejection may be due to a stale cache.
@@ -196,7 +197,13 @@ impl ApiServer {
         self.reject(&pending, Box::new(status), ctx);
     }
 
-    fn on_write_committed(pending: Pending, write: &Write, response: &TxnResponse<Stored>, ctx: &mut Ctx<'_>) {
+    fn on_write_committed(
+        &mut self,
+        pending: Pending,
+        write: &Write,
+        response: &TxnResponse<Stored>,
+        ctx: &mut Ctx<'_>,
+    ) {
         let managed_fields = pending.inbound.request.options.managed_fields;
         let written = response.responses.iter().find_map(|one| match one {
             OpResponse::Put { written, .. } if written.key == write.key => {
@@ -212,11 +219,12 @@ impl ApiServer {
             (_, Some(object)) => Payload::Object(object),
             (_, None) => Payload::Status(Status::new(200, Reason::Unknown, "")),
         };
-        Self::respond(pending, Ok(payload), ctx);
+        self.respond_converted(pending, Ok(payload), ctx);
     }
 }
 
 fn run_verb(work: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
+    let current = &work.in_requested_version(current)?;
     let request = &work.inbound.request;
     match (request.verb, request.subresource) {
         (_, part) if part.is_upgraded() => verbs::proxy::attempt(work),
@@ -232,8 +240,8 @@ fn run_verb(work: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box
 
 /// Moves the typed object out of a create request, so that it can be modified without a copy. It stays if webhooks or policies
 /// may need it.
-fn take_body(pending: &mut Pending, has_dynamic_admission: bool) -> Option<Object> {
-    let can_take = !has_dynamic_admission && is_creation(&pending.inbound);
+fn take_body(pending: &mut Pending, may_call_webhooks: bool) -> Option<Object> {
+    let can_take = !may_call_webhooks && is_creation(&pending.inbound);
     let request = &mut pending.inbound.request;
     let Body::Object(object) = &request.body else { return None };
     if !can_take || object.kind() != request.kind {

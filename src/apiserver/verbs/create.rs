@@ -84,7 +84,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
 }
 
 fn build_txn(
-    object: Object,
+    mut object: Object,
     ownership: Ownership,
     reservations: Reservations,
     ctx: &mut WriteCtx<'_>,
@@ -97,6 +97,7 @@ fn build_txn(
         }
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
+    ctx.converter().convert_for_storage(&mut object)?;
     let key = object.key();
     let has_generated_name = object.meta().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
     let cause = ctx.record_cause("create", &key, String::new);

@@ -29,11 +29,12 @@ use super::admission::AdmissionCtx;
 use super::admission::resource_quota::Charge;
 use super::admission::webhook::calls::Calls;
 use super::authorization::Authorizer;
+use super::conversion::{self, Converter};
 use super::effect::Inbound;
 use super::pod_interner::PodInterner;
 use super::request::Payload;
 use super::status::Status;
-use super::stored::Stored;
+use super::stored::{Record, Stored};
 
 /// The etcd entry under the request's key, if any.
 pub(super) type CurrentEntry = Option<Arc<KeyValue<Stored>>>;
@@ -106,6 +107,21 @@ impl WriteCtx<'_> {
             authorizer: self.authorizer,
             calls: self.calls,
         }
+    }
+
+    pub(super) fn converter(&mut self) -> Converter<'_> {
+        Converter { store: self.store, random: self.random, calls: self.calls }
+    }
+
+    /// The entry with a custom resource as the client would read it.
+    pub(super) fn in_requested_version(&mut self, current: &CurrentEntry) -> Result<CurrentEntry, Box<Status>> {
+        let kind = self.inbound.request.kind;
+        let outdated = object_of(current).filter(|object| conversion::is_needed(object, kind));
+        let (Some(entry), Some(mut object)) = (current, outdated) else { return Ok(current.clone()) };
+        self.converter().convert(&mut object, kind)?;
+        let value =
+            Stored::with_ownership(Record::Object(object), entry.value.cause(), entry.value.ownership().clone());
+        Ok(Some(Arc::new(KeyValue { value, ..KeyValue::clone(entry) })))
     }
 
     /// Records the write in the causal trace; retries reuse the same cause.

@@ -192,6 +192,7 @@ pub(super) fn store(
     if ctx.is_dry_run() {
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
+    ctx.converter().convert_for_storage(&mut object)?;
     let key = object.key();
     let cause = ctx.record_cause(verb, &key, || super::summary::describe_change(old, &object));
     let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);

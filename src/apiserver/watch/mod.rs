@@ -6,14 +6,17 @@
 //! **Invariant.** The cost of a change is proportional to the number of watches that may match it: watches of one node's Pods
 //! or of one object are found by index.
 
+mod backlog;
 mod index;
 
 use std::collections::BTreeMap;
 
 use podlab_engine::{CauseId, SimTime};
 use podlab_etcd::{Event, KeyRange, Revision, Store};
-use podlab_model::Kind;
+use podlab_model::custom_kind::kinds_of;
+use podlab_model::{Kind, Object};
 
+use super::conversion;
 use super::effect::Effect;
 use super::managed_fields::Ownership;
 use super::request::{CallId, Caller, WatchEvent, WatchEventKind};
@@ -21,6 +24,8 @@ use super::selection::Selection;
 use super::storage_key;
 use super::stored::{Stored, with_revision};
 
+use backlog::Backlog;
+pub(super) use backlog::Batch;
 use index::Index;
 
 type WatchId = u64;
@@ -47,6 +52,7 @@ pub(super) struct Watches {
     watches: BTreeMap<WatchId, Watch>,
     by_call_id: BTreeMap<(Caller, CallId), WatchId>,
     index: BTreeMap<Kind, Index>,
+    backlogs: BTreeMap<WatchId, Backlog>,
     next_id: WatchId,
 }
 
@@ -61,6 +67,14 @@ pub(super) struct NewWatch {
 }
 
 impl Watch {
+    fn send_all(&self, changes: &[Change], bookmark: Option<WatchEvent>, effects: &mut Vec<Effect>) {
+        let events = changes.iter().filter_map(|change| change.to_watch_event(&self.selection, self.managed_fields));
+        let events: Vec<_> = events.chain(bookmark).collect();
+        if !events.is_empty() {
+            effects.push(Effect::Watch { caller: self.caller, call_id: self.call_id, events });
+        }
+    }
+
     /// Appends to this watch's pending batch, or starts a new one.
     fn send(&mut self, event: WatchEvent, effects: &mut Vec<Effect>) {
         if let Some(Effect::Watch { caller, call_id, events }) = effects.get_mut(self.last_effect_index)
@@ -75,7 +89,7 @@ impl Watch {
 }
 
 impl Watches {
-    pub(super) fn open(&mut self, new_watch: NewWatch) {
+    pub(super) fn open(&mut self, new_watch: NewWatch) -> WatchId {
         let NewWatch { caller, call_id, selection, seen, bookmarks, until, managed_fields } = new_watch;
         self.close(caller, call_id);
         self.next_id += 1;
@@ -85,6 +99,23 @@ impl Watches {
             self.next_id,
             Watch { caller, call_id, selection, seen, bookmarks, managed_fields, until, last_effect_index: 0 },
         );
+        self.next_id
+    }
+
+    /// Sends a new watch the changes from before it was opened, then `bookmark`.
+    pub(super) fn send_past(
+        &mut self,
+        id: WatchId,
+        changes: Vec<Change>,
+        bookmark: Option<WatchEvent>,
+        effects: &mut Vec<Effect>,
+    ) {
+        let watch = &self.watches[&id];
+        if conversion::has_webhook(watch.selection.kind()) {
+            self.backlogs.insert(id, Backlog { changes, bookmark, is_converting: false });
+        } else {
+            watch.send_all(&changes, bookmark, effects);
+        }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -127,13 +158,11 @@ impl Watches {
     /// Sends a bookmark to each watch that requested them and is behind `revision`.
     pub(super) fn send_bookmarks(&mut self, revision: Revision, effects: &mut Vec<Effect>) {
         let mut empty = BTreeMap::new();
-        for watch in self.watches.values_mut().filter(|watch| watch.bookmarks && watch.seen < revision) {
+        let caught_up = self.watches.iter_mut().filter(|(id, _)| !self.backlogs.contains_key(id));
+        for watch in caught_up.map(|(_, watch)| watch).filter(|watch| watch.bookmarks && watch.seen < revision) {
             watch.seen = revision;
             let kind = watch.selection.kind();
-            let object = empty
-                .entry(kind)
-                .or_insert_with(|| with_revision(&podlab_model::Object::empty(kind), revision))
-                .clone();
+            let object = empty.entry(kind).or_insert_with(|| with_revision(&Object::empty(kind), revision)).clone();
             let event =
                 WatchEvent { kind: WatchEventKind::Bookmark, object, revision: revision.0, cause: CauseId::NONE };
             effects.push(Effect::Watch { caller: watch.caller, call_id: watch.call_id, events: vec![event] });
@@ -148,10 +177,16 @@ impl Watches {
             else {
                 continue;
             };
+            if let Some(Object::CustomResourceDefinition(definition)) = &change.after {
+                let served = kinds_of(definition);
+                self.watches.values_mut().for_each(|watch| watch.selection.follow_definition(&served));
+            }
             let Some(index) = self.index.get(&change.kind()) else { continue };
             index.for_each_candidate(&change, |id| {
                 let Some(watch) = self.watches.get_mut(&id).filter(|watch| watch.seen < event.revision) else { return };
-                if let Some(watch_event) = change.to_watch_event(&watch.selection, watch.managed_fields) {
+                if conversion::has_webhook(watch.selection.kind()) || self.backlogs.contains_key(&id) {
+                    self.backlogs.entry(id).or_default().changes.push(change.clone());
+                } else if let Some(watch_event) = change.to_watch_event(&watch.selection, watch.managed_fields) {
                     // The transaction may hold more for this watch.
                     watch.seen = Revision(event.revision.0 - 1);
                     watch.send(watch_event, effects);
@@ -161,6 +196,7 @@ impl Watches {
     }
 
     fn remove(&mut self, id: WatchId) {
+        self.backlogs.remove(&id);
         if let Some(watch) = self.watches.remove(&id)
             && let Some(index) = self.index.get_mut(&watch.selection.kind())
         {
@@ -170,10 +206,11 @@ impl Watches {
 }
 
 /// A change of one object.
+#[derive(Clone, Debug)]
 pub(super) struct Change {
     /// The previous state; for a deletion, it carries the revision of the change.
-    before: Option<podlab_model::Object>,
-    after: Option<podlab_model::Object>,
+    before: Option<Object>,
+    after: Option<Object>,
     revision: Revision,
     cause: CauseId,
     ownership: Ownership,
@@ -205,7 +242,7 @@ impl Change {
         self.object().kind()
     }
 
-    fn object(&self) -> &podlab_model::Object {
+    fn object(&self) -> &Object {
         // `from_event` ensures that at least one is set.
         self.after.as_ref().or(self.before.as_ref()).expect("a change is about an object")
     }
@@ -221,45 +258,39 @@ impl Change {
             (Some(object), None) if self.after.is_none() => (WatchEventKind::Deleted, object.clone()),
             (Some(object), None) => (WatchEventKind::Deleted, with_revision(object, self.revision)),
         };
-        let object = if managed_fields { self.ownership.with_managed_fields(object) } else { object };
+        let mut object = if managed_fields { self.ownership.with_managed_fields(object) } else { object };
+        conversion::relabel(&mut object, selection.kind());
         Some(WatchEvent { kind, object, revision: self.revision.0, cause: self.cause })
     }
 }
 
-/// An `Added` event for each existing object that matches.
-pub(super) fn initial_events(store: &Store<Stored>, selection: &Selection, managed_fields: bool) -> Vec<WatchEvent> {
+/// The creation of each existing object that matches.
+pub(super) fn initial_changes(store: &Store<Stored>, selection: &Selection) -> Vec<Change> {
     let range = storage_key::range(selection.kind(), selection.namespace());
     let selected =
         store.iter(&range).filter(|entry| Stored::peek(entry).is_some_and(|object| selection.matches(object)));
-    let events = selected.filter_map(|entry| {
-        let (revision, cause) = (entry.mod_revision.0, entry.value.cause());
-        let object = Stored::read_for_response(entry, managed_fields)?;
-        Some(WatchEvent { kind: WatchEventKind::Added, object, revision, cause })
+    let changes = selected.map(|entry| Change {
+        before: None,
+        after: Stored::read(entry),
+        revision: entry.mod_revision,
+        cause: entry.value.cause(),
+        ownership: entry.value.ownership().clone(),
     });
-    events.collect()
+    changes.collect()
 }
 
 /// The bookmark that ends the initial events. Source: `metav1.InitialEventsAnnotationKey`.
 pub(super) fn initial_events_end(kind: Kind, revision: Revision) -> WatchEvent {
-    let mut object = with_revision(&podlab_model::Object::empty(kind), revision);
+    let mut object = with_revision(&Object::empty(kind), revision);
     object.meta_mut().annotations = Some([("k8s.io/initial-events-end".to_owned(), "true".to_owned())].into());
     WatchEvent { kind: WatchEventKind::Bookmark, object, revision: revision.0, cause: CauseId::NONE }
 }
 
-/// The events after revision `seen`; `None` if they have been compacted.
-pub(super) fn events_since(
-    store: &Store<Stored>,
-    selection: &Selection,
-    seen: Revision,
-    managed_fields: bool,
-) -> Option<Vec<WatchEvent>> {
+/// The changes after revision `seen`; `None` if they have been compacted.
+pub(super) fn changes_since(store: &Store<Stored>, selection: &Selection, seen: Revision) -> Option<Vec<Change>> {
     let range = storage_key::range(selection.kind(), selection.namespace());
-    let mut events = Vec::new();
-    for event in store.events(&range, seen.next()).ok()? {
-        let change = Change::from_event(event, || deletion_cause_at(store, event.revision));
-        events.extend(change.and_then(|change| change.to_watch_event(selection, managed_fields)));
-    }
-    Some(events)
+    let events = store.events(&range, seen.next()).ok()?;
+    Some(events.filter_map(|event| Change::from_event(event, || deletion_cause_at(store, event.revision))).collect())
 }
 
 fn deletion_cause_at(store: &Store<Stored>, revision: Revision) -> CauseId {

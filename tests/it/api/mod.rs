@@ -1,5 +1,6 @@
 //! Tests of API behaviour in a whole cluster, written as transcripts.
 
+mod custom_resources;
 mod kubectl_verbs;
 mod requests;
 

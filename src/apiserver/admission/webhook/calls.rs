@@ -9,30 +9,41 @@ use crate::status::Status;
 use crate::stored::Stored;
 use podlab_engine::{SimDuration, Stream};
 use podlab_etcd::Store;
-use podlab_model::{Meta, Object};
+use podlab_model::admissionregistration::WebhookClientConfig;
+use podlab_model::{Meta, Object, ObjectKey};
 
 use super::hook::Hook;
 use super::{HookName, target};
 
+/// The start of the message for a call that brought no review.
+pub(crate) const CALL_FAILED: &str = "failed to call webhook: ";
+
 /// Identifies one webhook invocation. If the stored object changes between attempts, the key differs and the webhook is called
 /// again.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct CallKey {
-    hook: HookName,
-    is_mutating: bool,
-    round: u8,
-    /// The revision of the stored object; 0 for a create.
-    revision: u64,
+pub(crate) enum CallKey {
+    /// `revision` is that of the stored object; 0 for a create.
+    Admission {
+        hook: HookName,
+        is_mutating: bool,
+        round: u8,
+        revision: u64,
+    },
+    Conversion {
+        object: ObjectKey,
+        revision: u64,
+        to_version: &'static str,
+    },
 }
 
 impl CallKey {
     pub(super) fn new(hook: &Hook, is_mutating: bool, round: u8, old: Option<&Object>) -> Self {
         let revision = old.map_or(0, |old| old.meta().revision());
-        Self { hook: hook.name.clone(), is_mutating, round, revision }
+        Self::Admission { hook: hook.name.clone(), is_mutating, round, revision }
     }
 }
 
-/// The `response` of the AdmissionReview, or an error message.
+/// The `response` of the review, or an error message.
 pub(crate) type CallResult = Result<Value, String>;
 
 /// A prepared webhook call.
@@ -48,14 +59,14 @@ pub(crate) struct Call {
     pub(crate) timeout: SimDuration,
     /// The UID of the review, which the response must echo.
     pub(crate) uid: String,
-    /// The AdmissionReview.
+    /// The AdmissionReview or ConversionReview.
     pub(crate) body: Value,
 }
 
 impl Call {
     /// The message for a transport error.
     pub(crate) fn error_message(&self, reason: &str) -> String {
-        format!("failed to call webhook: Post \"{}\": {reason}", self.url)
+        format!("{CALL_FAILED}Post \"{}\": {reason}", self.url)
     }
 }
 
@@ -68,7 +79,7 @@ pub(crate) struct Calls {
 }
 
 impl Calls {
-    pub(super) fn result_for(&self, key: &CallKey) -> Option<&CallResult> {
+    pub(crate) fn result_for(&self, key: &CallKey) -> Option<&CallResult> {
         self.results.iter().find(|(other, _)| other == key).map(|(_, result)| result)
     }
 
@@ -89,20 +100,33 @@ impl Calls {
         store: &Store<Stored>,
         random: &mut Stream,
     ) -> Box<Status> {
-        let target = target::resolve(&hook.client, store, random);
-        let uid = random.uuid();
         let mut request = attributes.to_value();
-        request["uid"] = uid.as_str().into();
         request["object"] = attributes.object.clone();
         request["oldObject"] = attributes.old.clone();
         let body = json!({"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1", "request": request});
-        let query = format!("?timeout={}s", hook.timeout.as_secs());
+        self.enqueue_review(key, &hook.client, hook.timeout, body, store, random)
+    }
+
+    /// Like `enqueue`, for any kind of review; it gets its UID here.
+    pub(crate) fn enqueue_review(
+        &mut self,
+        key: CallKey,
+        client: &WebhookClientConfig,
+        timeout: SimDuration,
+        mut body: Value,
+        store: &Store<Stored>,
+        random: &mut Stream,
+    ) -> Box<Status> {
+        let target = target::resolve(client, store, random);
+        let uid = random.uuid();
+        body["request"]["uid"] = uid.as_str().into();
+        let query = format!("?timeout={}s", timeout.as_secs());
         self.queued.push(Call {
             key,
             to: target.to,
             url: format!("{}{query}", target.url),
             path: format!("{}{query}", target.path),
-            timeout: hook.timeout,
+            timeout,
             uid,
             body,
         });

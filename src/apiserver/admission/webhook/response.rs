@@ -9,7 +9,7 @@ use serde_json::Value;
 use crate::status::{Reason, Status};
 use podlab_model::{ByteString, json_error, patch};
 
-use super::calls::CallResult;
+use super::calls::{CALL_FAILED, Call, CallResult};
 use super::hook::Hook;
 
 /// The response of a webhook that allows the request.
@@ -64,9 +64,10 @@ pub(super) fn apply_patch(hook: &Hook, object: &Value, patch: &Value) -> Result<
     patch::apply_json(object, &operations).map_err(|error| failed(error.to_string()))
 }
 
-/// Extracts and checks the `response` of the AdmissionReview in an HTTP response.
-pub(crate) fn parse(status: u16, body: &[u8], uid: &str) -> CallResult {
-    let failed = |detail: String| Err(format!("failed to call webhook: {detail}"));
+/// Extracts and checks the `response` of the review in an HTTP response.
+pub(crate) fn parse(status: u16, body: &[u8], call: &Call) -> CallResult {
+    let uid = &call.uid;
+    let failed = |detail: String| Err(format!("{CALL_FAILED}{detail}"));
     match status {
         200..=206 => {}
         404 => return failed("the server could not find the requested resource".into()),
@@ -91,9 +92,10 @@ pub(crate) fn parse(status: u16, body: &[u8], uid: &str) -> CallResult {
     };
     let invalid = |detail: String| Err(format!("received invalid webhook response: {detail}"));
     let (version, kind) = (review["apiVersion"].as_str().unwrap_or("/"), review["kind"].as_str().unwrap_or_default());
-    if (version, kind) != ("admission.k8s.io/v1", "AdmissionReview") {
+    let [sent_version, sent_kind] = ["apiVersion", "kind"].map(|field| call.body[field].as_str().unwrap_or_default());
+    if (version, kind) != (sent_version, sent_kind) {
         return invalid(format!(
-            "expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got {version}, Kind={kind}"
+            "expected webhook response of {sent_version}, Kind={sent_kind}, got {version}, Kind={kind}"
         ));
     }
     let response = &review["response"];

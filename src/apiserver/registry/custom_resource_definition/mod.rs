@@ -15,6 +15,7 @@ use podlab_model::apiextensions::{
 use podlab_model::time;
 
 use super::Strategy;
+use super::admission_webhook::DEFAULT_SERVICE_PORT;
 
 impl Strategy for CustomResourceDefinition {
     has_generation!();
@@ -28,7 +29,16 @@ impl Strategy for CustomResourceDefinition {
         if is_unset(&names.list_kind) && !names.kind.is_empty() {
             names.list_kind = Some(format!("{}List", names.kind));
         }
-        self.spec.conversion.get_or_insert_with(|| CustomResourceConversion { strategy: "None".into(), webhook: None });
+        let conversion = self
+            .spec
+            .conversion
+            .get_or_insert_with(|| CustomResourceConversion { strategy: "None".into(), webhook: None });
+        conversion.webhook.take_if(|webhook| *webhook == Default::default());
+        if let Some(service) =
+            conversion.webhook.as_mut().and_then(|webhook| webhook.client_config.as_mut()?.service.as_mut())
+        {
+            service.port.get_or_insert(DEFAULT_SERVICE_PORT);
+        }
     }
 
     fn prepare_for_create(&mut self, now: SimTime) {

@@ -10,7 +10,7 @@ use crate::field_errors::Errors;
 use crate::registry::internal_form;
 use crate::registry::pod_spec::validate_one_of;
 use podlab_model::apiextensions::{
-    CustomResourceColumnDefinition, CustomResourceDefinition, CustomResourceDefinitionSpec,
+    CustomResourceColumnDefinition, CustomResourceConversion, CustomResourceDefinition, CustomResourceDefinitionSpec,
     CustomResourceDefinitionVersion, CustomResourceValidation, JSONSchemaProps,
 };
 use podlab_model::custom_schema::{self, child_path, items};
@@ -46,11 +46,37 @@ pub(super) fn validate(definition: &CustomResourceDefinition, errors: &mut Error
             validate_columns(first.additional_printer_columns.as_deref(), "spec", errors);
         }
     }
-    if spec.conversion.as_ref().is_some_and(|conversion| conversion.strategy == "Webhook") {
-        let detail = "webhooks are not modelled by podlab; only strategy None is";
-        errors.forbidden("spec.conversion.strategy", detail);
+    if let Some(conversion) = &spec.conversion {
+        validate_conversion(conversion, errors);
     }
     validate_stored_versions(definition, errors);
+}
+
+fn validate_conversion(conversion: &CustomResourceConversion, errors: &mut Errors) {
+    const CLIENT: &str = "spec.conversion.webhookClientConfig";
+    const VERSIONS: &str = "spec.conversion.conversionReviewVersions";
+    validate_one_of(Some(&conversion.strategy), &["None", "Webhook"], "spec.conversion.strategy", errors);
+    let webhook = conversion.webhook.clone().unwrap_or_default();
+    let versions = webhook.conversion_review_versions;
+    if conversion.strategy != "Webhook" {
+        let given = [(CLIENT, webhook.client_config.is_some()), (VERSIONS, !versions.is_empty())];
+        for (field, _) in given.into_iter().filter(|(_, is_given)| *is_given) {
+            errors.forbidden(field, "should not be set when strategy is not set to Webhook");
+        }
+        return;
+    }
+    match webhook.client_config {
+        None => errors.required(CLIENT, "required when strategy is set to Webhook"),
+        Some(client) if client.url.is_some() == client.service.is_some() => {
+            errors.required(CLIENT, "exactly one of url or service is required")
+        }
+        Some(_) => {}
+    }
+    if versions.is_empty() {
+        errors.required(VERSIONS, "");
+    } else if !versions.iter().any(|version| matches!(version.as_str(), "v1" | "v1beta1")) {
+        errors.invalid(VERSIONS, versions, "must include at least one of v1, v1beta1");
+    }
 }
 
 /// Source: `ValidateCustomResourceDefinitionStoredVersions`.
