@@ -101,6 +101,10 @@ fn kind_mismatch(kind: Kind, given: &str) -> Box<Status> {
 
 /// Rewrites every quantity, including JSON numbers, in canonical form, as decoding a `resource.Quantity` does.
 fn canonicalize_quantities(kind: Kind, value: &mut Value) -> Result<(), ()> {
+    // Users choose the field names of these kinds.
+    if matches!(kind, Kind::Custom(_) | Kind::CustomResourceDefinition) {
+        return Ok(());
+    }
     match value {
         Value::Object(fields) => {
             for (name, field) in fields.iter_mut() {

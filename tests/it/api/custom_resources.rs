@@ -105,3 +105,10 @@ fn a_definition_needs_real_fields_and_a_whole_webhook() {
     assert!(error.contains("spec.versions[1].selectableFields[0].jsonPath: Invalid value"), "{error}");
     assert!(error.contains("spec.conversion.webhookClientConfig: Required value"), "{error}");
 }
+
+#[test]
+fn a_field_named_limits_need_not_hold_quantities() {
+    let limits = "limits: {type: object, additionalProperties: {type: string}}, address:";
+    let (mut server, v1, _) = server_with(&DEFINITION.replace("address:", limits));
+    assert_eq!(create(&mut server, v1, "metadata: {name: a}\nlimits: {speed: low}")["limits"]["speed"], "low");
+}
