@@ -2,7 +2,9 @@
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use serde_json::Value;
 
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
@@ -53,13 +55,34 @@ pub fn openapi(custom: Vec<Kind>, path: &str, accept: &str) -> Option<Document> 
     let path = path.trim_matches('/');
     let (bytes, content_type) = match path {
         "openapi/v2" if accept.contains(openapi::SWAGGER_PROTOBUF) => {
-            (Arc::clone(&openapi::swagger_protobuf().body), openapi::SWAGGER_PROTOBUF_CONTENT_TYPE)
+            (SWAGGER_PROTOBUF.get(&custom, openapi::swagger_protobuf), openapi::SWAGGER_PROTOBUF_CONTENT_TYPE)
         }
-        "openapi/v2" => (Arc::clone(&openapi::swagger().body), JSON),
+        "openapi/v2" => (SWAGGER_JSON.get(&custom, openapi::swagger), JSON),
         "openapi/v3" => (documents(custom).index().to_string().into_bytes().into(), JSON),
         _ => (Arc::clone(&documents(custom).get(path.strip_prefix("openapi/v3/")?)?.body), JSON),
     };
     Some(Document { content_type: content_type.into(), bytes })
+}
+
+type CustomResources = [(Resource, Value)];
+
+fn with_schemas(kinds: &[Kind]) -> Box<CustomResources> {
+    Resource::from_kinds(kinds).into_iter().zip(kinds.iter().copied().map(schema::of)).collect()
+}
+
+/// The last document of version 2, which is slow to build, with the custom resources in it.
+struct SwaggerCache(Mutex<Option<(Box<CustomResources>, openapi::Document)>>);
+
+static SWAGGER_JSON: SwaggerCache = SwaggerCache(Mutex::new(None));
+static SWAGGER_PROTOBUF: SwaggerCache = SwaggerCache(Mutex::new(None));
+
+impl SwaggerCache {
+    fn get(&self, custom: &[Kind], build: fn(&CustomResources) -> openapi::Document) -> Arc<[u8]> {
+        let resources = with_schemas(custom);
+        let mut last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        last.take_if(|(known, _)| *known != resources);
+        Arc::clone(&last.get_or_insert_with(|| (resources.clone(), build(&resources))).1.body)
+    }
 }
 
 /// The documents of the built-in API, and of custom resources.
@@ -73,9 +96,7 @@ fn documents(custom: Vec<Kind>) -> Cow<'static, Documents> {
     }
     let mut all = Documents::built_in().clone();
     for (api_version, kinds) in groups {
-        let resources: Vec<_> =
-            Resource::from_kinds(&kinds).into_iter().zip(kinds.into_iter().map(schema::of)).collect();
-        all = all.with(&api_version, openapi::custom(&resources));
+        all = all.with(&api_version, openapi::custom(&with_schemas(&kinds)));
     }
     Cow::Owned(all)
 }

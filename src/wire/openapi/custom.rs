@@ -1,4 +1,4 @@
-//! OpenAPI v3 documents for custom resources.
+//! OpenAPI documents for custom resources.
 
 use serde_json::{Map, Value, json};
 
@@ -7,6 +7,8 @@ use crate::discovery::Resource;
 use super::definitions::{self, OpenApiVersion, gvk, meta, reference_with_siblings};
 use super::document::{Document, assemble};
 use super::paths;
+
+const PRESERVES_UNKNOWN: &str = "x-kubernetes-preserve-unknown-fields";
 
 /// The document of one group and version of custom resources, each with its `openAPIV3Schema`.
 ///
@@ -17,7 +19,7 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
     let (mut paths, mut roots) = (Map::new(), vec![meta("ObjectMeta")]);
     for (resource, schema) in resources {
         let name = definition_name(resource);
-        let object = object_schema(resource, schema);
+        let object = object_schema(OpenApiVersion::V3, resource, schema);
         let list = definitions::list(OpenApiVersion::V3, resource, &OpenApiVersion::V3.reference(&name), &object);
         roots.extend([name.clone(), format!("{name}List")]);
         all.insert(format!("{name}List"), list);
@@ -28,28 +30,57 @@ pub fn custom(resources: &[(Resource, Value)]) -> Document {
 }
 
 /// `com.example.stable.v1.CronTab`.
-fn definition_name(resource: &Resource) -> String {
+pub(super) fn definition_name(resource: &Resource) -> String {
     let group: Vec<_> = resource.group.rsplit('.').collect();
     format!("{}.{}.{}", group.join("."), resource.version, resource.kind)
 }
 
 /// Adds `apiVersion`, `kind` and `metadata` to the CRD's schema.
-fn object_schema(resource: &Resource, schema: &Value) -> Map<String, Value> {
+pub(super) fn object_schema(version: OpenApiVersion, resource: &Resource, schema: &Value) -> Map<String, Value> {
     let mut object = schema.as_object().cloned().unwrap_or_default();
-    let described = |text: &str| Map::from_iter([("description".to_owned(), Value::from(text))]);
-    let metadata = reference_with_siblings(
-        OpenApiVersion::V3,
-        &OpenApiVersion::V3.reference(&meta("ObjectMeta")),
-        described("Standard object's metadata."),
-    );
-    if let Some(properties) = object.entry("properties").or_insert_with(|| json!({})).as_object_mut() {
-        let text = |what: &str| json!({"type": "string", "description": what});
-        properties.insert("apiVersion".into(), text("The version of the schema of this object."));
-        properties.insert("kind".into(), text("The kind of this object."));
-        properties.insert("metadata".into(), metadata);
+    if version == OpenApiVersion::V2 && schema[PRESERVES_UNKNOWN] == true {
+        // Clients would reject every field that is not listed.
+        object.clear();
+    } else {
+        if version == OpenApiVersion::V2 {
+            reduce_to_v2(&mut object);
+        }
+        let common = &definitions::built_in()["io.k8s.api.core.v1.ConfigMap"]["properties"];
+        let description = Map::from_iter([("description".to_owned(), common["metadata"]["description"].clone())]);
+        let properties = object.entry("properties").or_insert_with(|| json!({}));
+        properties["apiVersion"] = common["apiVersion"].clone();
+        properties["kind"] = common["kind"].clone();
+        properties["metadata"] = reference_with_siblings(version, &version.reference(&meta("ObjectMeta")), description);
     }
     object.insert("type".into(), "object".into());
     let kind = gvk(&resource.group, &resource.version, &resource.kind);
     object.insert("x-kubernetes-group-version-kind".into(), json!([kind]));
     object
+}
+
+/// Removes what version 2 cannot express, so that clients accept at least what the server does. Source:
+/// `apiextensions-apiserver/pkg/controller/openapi/v2`.
+fn reduce_to_v2(schema: &mut Map<String, Value>) {
+    let is_open = ["nullable", PRESERVES_UNKNOWN].iter().any(|key| schema.get(*key) == Some(&Value::Bool(true)));
+    schema.retain(|key, _| match key.as_str() {
+        "allOf" | "oneOf" | "anyOf" | "not" | "nullable" | "default" => false,
+        "type" | "items" | "properties" => !is_open,
+        _ => true,
+    });
+    if let Some(Value::Array(mut required)) = schema.remove("required") {
+        let is_nullable = |name: &Value| schema.get("properties")?.get(name.as_str()?)?["nullable"].as_bool();
+        required.retain(|name| is_nullable(name) != Some(true));
+        if !required.is_empty() {
+            schema.insert("required".into(), required.into());
+        }
+    }
+    for (key, inner) in schema {
+        match (key.as_str(), inner) {
+            ("properties", Value::Object(all)) => {
+                all.values_mut().filter_map(Value::as_object_mut).for_each(reduce_to_v2)
+            }
+            ("items" | "additionalProperties", Value::Object(inner)) => reduce_to_v2(inner),
+            _ => {}
+        }
+    }
 }

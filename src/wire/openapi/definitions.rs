@@ -116,8 +116,9 @@ pub(super) fn list(
     item: &Value,
     schema: &Map<String, Value>,
 ) -> Value {
-    let item_property =
-        |field: &str| schema.get("properties").and_then(|all| all.get(field)).cloned().unwrap_or_default();
+    let item_property = |field: &str| {
+        schema.get("properties").and_then(|all| all.get(field)).cloned().unwrap_or_else(|| json!({"type": "string"}))
+    };
     let kind = format!("{}List", resource.kind);
     let metadata = reference_with_siblings(
         openapi_version,

@@ -2,9 +2,9 @@
 //!
 //! Source: `OpenAPIv2.proto` of `github.com/google/gnostic-models`.
 
-use std::sync::OnceLock;
-
 use serde_json::{Map, Value};
+
+use crate::discovery::Resource;
 
 use super::document::Document;
 use super::swagger;
@@ -15,11 +15,10 @@ pub const SWAGGER_PROTOBUF: &str = "application/com.github.proto-openapi.spec.v2
 /// The media type of the response; `@` is not valid in a `Content-Type`.
 pub const SWAGGER_PROTOBUF_CONTENT_TYPE: &str = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 
-/// `/openapi/v2` for clients that accept [`SWAGGER_PROTOBUF`], built at the first call.
+/// `/openapi/v2` for clients that accept [`SWAGGER_PROTOBUF`].
 #[must_use]
-pub fn swagger_protobuf() -> &'static Document {
-    static DOCUMENT: OnceLock<Document> = OnceLock::new();
-    DOCUMENT.get_or_init(|| Document::from_bytes(document(&swagger::value())))
+pub fn swagger_protobuf(custom_resources: &[(Resource, Value)]) -> Document {
+    Document::from_bytes(document(&swagger::value(custom_resources)))
 }
 
 /// A message being written.

@@ -1,23 +1,20 @@
 //! The OpenAPI v2 (Swagger) document for the whole API, as JSON.
 
-use std::sync::OnceLock;
-
 use serde_json::{Map, Value, json};
 
-use crate::discovery::{Catalog, GIT_VERSION};
+use crate::discovery::{Catalog, GIT_VERSION, Resource};
 
 use super::definitions::{self, OpenApiVersion};
 use super::document::Document;
-use super::paths;
+use super::{custom, paths};
 
-/// `/openapi/v2`, built at the first call.
+/// `/openapi/v2`, with these custom resources and their schemas.
 #[must_use]
-pub fn swagger() -> &'static Document {
-    static DOCUMENT: OnceLock<Document> = OnceLock::new();
-    DOCUMENT.get_or_init(|| Document::new(&value()))
+pub fn swagger(custom_resources: &[(Resource, Value)]) -> Document {
+    Document::new(&value(custom_resources))
 }
 
-pub(super) fn value() -> Value {
+pub(super) fn value(custom_resources: &[(Resource, Value)]) -> Value {
     let catalog = Catalog::built_in();
     let mut paths = Map::new();
     for (_, _, resources) in catalog.versions() {
@@ -27,11 +24,20 @@ pub(super) fn value() -> Value {
             }
         }
     }
+    let mut all = definitions::definitions(OpenApiVersion::V2, catalog);
+    for (resource, schema) in custom_resources {
+        let name = custom::definition_name(resource);
+        let object = custom::object_schema(OpenApiVersion::V2, resource, schema);
+        let list = definitions::list(OpenApiVersion::V2, resource, &OpenApiVersion::V2.reference(&name), &object);
+        paths::add(resource, &name, true, &mut paths);
+        all.insert(format!("{name}List"), list);
+        all.insert(name, Value::Object(object));
+    }
     json!({
         "swagger": "2.0",
         "info": {"title": "Kubernetes", "version": GIT_VERSION},
         "paths": paths.into_iter().map(|(path, item)| (path, path_item_to_v2(item))).collect::<Map<_, _>>(),
-        "definitions": definitions::definitions(OpenApiVersion::V2, catalog),
+        "definitions": all,
         "securityDefinitions": {
             "BearerToken": {
                 "type": "apiKey", "description": "Bearer Token authentication", "name": "authorization", "in": "header",

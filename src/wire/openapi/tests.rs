@@ -37,7 +37,7 @@ fn references<'v>(value: &'v Value, into: &mut Vec<&'v str>) {
 fn every_reference_resolves() {
     let mut documents: Vec<Value> =
         Documents::built_in().index()["paths"].as_object().unwrap().keys().map(|path| read(path)).collect();
-    documents.push(serde_json::from_slice(&swagger().body).unwrap());
+    documents.push(serde_json::from_slice(&swagger(&[]).body).unwrap());
     for document in documents {
         let mut all = Vec::new();
         references(&document, &mut all);
