@@ -5,6 +5,7 @@
 //!
 //! Duplicate fields are detected during parsing ([`podlab_model::json_read`]) and passed in the request options.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -67,10 +68,21 @@ pub(super) fn manifest(
 
 /// Strict decoding errors: `unknown field "spec.contaners"`, `duplicate field "spec.replicas"`.
 pub(super) fn strict_errors(unknown: &[String], options: &Options) -> Vec<String> {
-    let duplicates = options.duplicate_fields.iter().map(|path| format!("duplicate field \"{path}\""));
-    let mut errors: Vec<_> = duplicates.collect();
-    errors.extend(unknown.iter().map(|path| format!("unknown field \"{path}\"")));
-    errors
+    let mut positions: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (position, path) in options.field_order.iter().enumerate() {
+        positions.entry(path).or_default().push(position);
+    }
+    let error = |what: &str, path: &str, occurrence: usize| {
+        (positions.get(path).and_then(|all| all.get(occurrence)).copied(), format!("{what} field \"{path}\""))
+    };
+    let mut errors: Vec<_> = options.duplicate_fields.iter().map(|path| error("duplicate", path, 1)).collect();
+    errors.extend(unknown.iter().map(|path| error("unknown", path, 0)));
+    errors.sort_by_key(|(position, _)| *position);
+    let yaml_errors = match (&options.yaml_errors[..], options.field_validation) {
+        (all @ [_, ..], FieldValidation::Strict) => vec![format!("yaml: unmarshal errors:\n  {}", all.join("\n  "))],
+        (all, _) => all.iter().map(ToString::to_string).collect(),
+    };
+    yaml_errors.into_iter().chain(errors.into_iter().map(|(_, text)| text)).collect()
 }
 
 /// Decodes the result of a patch; also returns the paths of unknown fields.

@@ -233,6 +233,12 @@ pub struct Options {
     pub managed_fields: bool,
     /// Paths of duplicate fields in the body, found by [`podlab_model::json_read::parse`].
     pub duplicate_fields: Vec<Arc<str>>,
+    /// Paths of the fields of a JSON body in its order, which is that of the errors. If empty, errors are sorted.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub field_order: Vec<Arc<str>>,
+    /// The duplicate keys of a YAML body: `line 9: key "foo" already set in map`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub yaml_errors: Vec<Arc<str>>,
 }
 
 /// The `resourceVersionMatch` parameter of a list or watch.

@@ -6,30 +6,35 @@ use std::fmt;
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Number, Value};
 
+/// Longer paths are left out of [`Parsed::fields`], which bounds its size; a podlab limit.
+const PATH_MAX: usize = 256;
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Parsed {
     pub value: Value,
     /// Paths of duplicate fields in document order, such as `spec.containers[0].name`.
     pub duplicates: Vec<String>,
+    /// Paths of all fields in document order, duplicates again where they are repeated.
+    pub fields: Vec<String>,
 }
 
 pub fn parse(text: &str) -> Result<Parsed, serde_json::Error> {
-    let duplicates = RefCell::new(Vec::new());
+    let paths = RefCell::new(Parsed::default());
     let mut deserializer = serde_json::Deserializer::from_str(text);
-    let value = PathSeed { path: String::new(), duplicates: &duplicates }.deserialize(&mut deserializer)?;
+    let value = PathSeed { path: String::new(), paths: &paths }.deserialize(&mut deserializer)?;
     deserializer.end()?;
-    Ok(Parsed { value, duplicates: duplicates.into_inner() })
+    Ok(Parsed { value, ..paths.into_inner() })
 }
 
 /// Deserializes a value while tracking its path.
 struct PathSeed<'d> {
     path: String,
-    duplicates: &'d RefCell<Vec<String>>,
+    paths: &'d RefCell<Parsed>,
 }
 
 impl PathSeed<'_> {
     fn child(&self, step: &str) -> Self {
-        PathSeed { path: format!("{}{step}", self.path), duplicates: self.duplicates }
+        PathSeed { path: format!("{}{step}", self.path), paths: self.paths }
     }
 
     fn field(&self, name: &str) -> Self {
@@ -92,8 +97,11 @@ impl<'de> Visitor<'de> for PathSeed<'_> {
         let mut map = Map::new();
         while let Some(name) = entries.next_key::<String>()? {
             let seed = self.field(&name);
-            if map.contains_key(&name) && !self.duplicates.borrow().contains(&seed.path) {
-                self.duplicates.borrow_mut().push(seed.path.clone());
+            if map.contains_key(&name) && !self.paths.borrow().duplicates.contains(&seed.path) {
+                self.paths.borrow_mut().duplicates.push(seed.path.clone());
+            }
+            if seed.path.len() <= PATH_MAX {
+                self.paths.borrow_mut().fields.push(seed.path.clone());
             }
             let value = entries.next_value_seed(seed)?;
             map.insert(name, value);

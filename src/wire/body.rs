@@ -6,7 +6,10 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{Body, DeleteOptions, ExecOptions, PatchType, Reason, Status, Subresource, Verb, WriteOptions};
+use podlab_apiserver::{
+    Body, DeleteOptions, ExecOptions, FieldValidation, Options, PatchType, Reason, Status, Subresource, Verb,
+    WriteOptions,
+};
 use podlab_model::json_read::{self, Parsed};
 use podlab_model::{json_error, yaml};
 
@@ -18,20 +21,7 @@ pub const BYTES_MAX: usize = 3 * 1024 * 1024;
 const PATCH_TYPES: &str = "application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, \
                            application/apply-patch+yaml, application/apply-patch+cbor";
 
-#[derive(Clone, Debug, Default)]
-pub struct DecodedBody {
-    pub body: Body,
-    /// Paths of duplicate fields.
-    pub duplicates: Vec<Arc<str>>,
-}
-
-impl From<Body> for DecodedBody {
-    fn from(body: Body) -> Self {
-        Self { body, duplicates: Vec::new() }
-    }
-}
-
-/// Decodes the body according to verb and subresource.
+/// Decodes the body according to verb and subresource, and notes in `options` what field validation needs of its text.
 ///
 /// # Errors
 /// 400 for a malformed body, 415 for an unsupported media type.
@@ -41,7 +31,8 @@ pub fn read(
     query: &Query,
     content_type: &str,
     bytes: &[u8],
-) -> Result<DecodedBody, Box<Status>> {
+    options: &mut Options,
+) -> Result<Body, Box<Status>> {
     let body = match (verb, subresource) {
         (_, Subresource::Log) => Body::Log(query.log_options()?),
         (_, Subresource::Exec) => Body::Exec(exec_options(query)?),
@@ -49,24 +40,20 @@ pub fn read(
         (_, Subresource::PortForward) => Body::PortForward,
         (Verb::Get | Verb::List | Verb::Watch, _) => Body::None,
         (Verb::Delete | Verb::DeleteCollection, _) => delete_body(query, content_type, bytes)?,
-        (Verb::Patch, _) => patch(content_type, bytes)?,
+        (Verb::Patch, _) => patch(content_type, bytes, options)?,
         (_, Subresource::Scale) => scale(&parse_value(content_type, bytes)?)?,
         (Verb::Create, Subresource::Binding) => binding(&parse_value(content_type, bytes)?),
         (Verb::Create, Subresource::Eviction) => {
             let value = parse_value(content_type, bytes)?;
             Body::Delete(value.get("deleteOptions").map(delete_options).unwrap_or_default())
         }
-        _ => {
-            let Parsed { value, duplicates } = parse_document(content_type, bytes)?;
-            let duplicates = duplicates.into_iter().map(Arc::from).collect();
-            return Ok(DecodedBody { body: Body::Manifest(value), duplicates });
-        }
+        _ => Body::Manifest(parse_document(content_type, bytes, options)?),
     };
-    Ok(body.into())
+    Ok(body)
 }
 
 fn parse_value(content_type: &str, bytes: &[u8]) -> Result<Value, Box<Status>> {
-    parse_document(content_type, bytes).map(|parsed| parsed.value)
+    parse_document(content_type, bytes, &mut Options::default())
 }
 
 /// Requires a command and at least one stream. Source: `pkg/registry/core/pod/rest/subresources.go`,
@@ -84,15 +71,15 @@ fn exec_options(query: &Query) -> Result<ExecOptions, Box<Status>> {
 }
 
 /// Parses JSON, YAML or protobuf according to the content type. Fails like [`read`].
-pub fn parse_document(content_type: &str, bytes: &[u8]) -> Result<Parsed, Box<Status>> {
+fn parse_document(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
     let media_type = content_type.split(';').next().unwrap_or_default().trim();
     match media_type {
-        "" | "application/json" => json(bytes),
-        "application/yaml" => yaml(bytes).map(|value| Parsed { value, ..Parsed::default() }),
+        "" | "application/json" => json(bytes).map(|parsed| note_fields(parsed, options)),
+        "application/yaml" => yaml(bytes, options),
         "application/vnd.kubernetes.protobuf" => {
             let bad_request =
                 |error| Box::new(Status::bad_request(format!("the body of the request is no object: {error}")));
-            super::protobuf::decode(bytes).map(|value| Parsed { value, ..Parsed::default() }).map_err(bad_request)
+            super::protobuf::decode(bytes).map_err(bad_request)
         }
         other => {
             let message = format!(
@@ -112,21 +99,36 @@ fn json(bytes: &[u8]) -> Result<Parsed, Box<Status>> {
     })
 }
 
-fn yaml(bytes: &[u8]) -> Result<Value, Box<Status>> {
+fn note_fields(parsed: Parsed, options: &mut Options) -> Value {
+    // Every request is journalled, so the order is kept only where it is likely to show.
+    if !parsed.duplicates.is_empty()
+        || options.field_validation == FieldValidation::Strict && !parsed.fields.is_sorted()
+    {
+        options.field_order = parsed.fields.into_iter().map(Arc::from).collect();
+    }
+    options.duplicate_fields = parsed.duplicates.into_iter().map(Arc::from).collect();
+    parsed.value
+}
+
+fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
     let text = std::str::from_utf8(bytes)
         .map_err(|_| Box::new(Status::bad_request("yaml: control characters are not allowed")))?;
     let documents = yaml::read("body", text).map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
     let first = documents.into_iter().next();
+    for duplicate in first.iter().flat_map(|document| &document.duplicates) {
+        let key = duplicate.pointer.rsplit('/').next().unwrap_or_default().replace("~1", "/").replace("~0", "~");
+        options.yaml_errors.push(format!("line {}: key {key:?} already set in map", duplicate.again.start.line).into());
+    }
     first.map(|document| document.value).ok_or_else(|| Box::new(Status::bad_request("Object 'Kind' is missing in ''")))
 }
 
-fn patch(content_type: &str, bytes: &[u8]) -> Result<Body, Box<Status>> {
+fn patch(content_type: &str, bytes: &[u8], options: &mut Options) -> Result<Body, Box<Status>> {
     let media_type = content_type.split(';').next().unwrap_or_default().trim();
     let (type_, value) = match media_type {
-        "application/json-patch+json" => (PatchType::Json, patch_json(bytes, "error decoding patch: ")?),
-        "application/merge-patch+json" => (PatchType::Merge, patch_json(bytes, "error decoding patch: ")?),
-        "application/strategic-merge-patch+json" => (PatchType::Strategic, patch_json(bytes, "")?),
-        "application/apply-patch+yaml" => (PatchType::Apply, yaml(bytes)?),
+        "application/json-patch+json" => (PatchType::Json, patch_json(bytes, options, "error decoding patch: ")?),
+        "application/merge-patch+json" => (PatchType::Merge, patch_json(bytes, options, "error decoding patch: ")?),
+        "application/strategic-merge-patch+json" => (PatchType::Strategic, patch_json(bytes, options, "")?),
+        "application/apply-patch+yaml" => (PatchType::Apply, yaml(bytes, options)?),
         _ => {
             let message = format!(
                 "the body of the request was in an unknown format - accepted media types include: {PATCH_TYPES}"
@@ -137,9 +139,9 @@ fn patch(content_type: &str, bytes: &[u8]) -> Result<Body, Box<Status>> {
     Ok(Body::Patch(type_, value))
 }
 
-fn patch_json(bytes: &[u8], prefix: &str) -> Result<Value, Box<Status>> {
+fn patch_json(bytes: &[u8], options: &mut Options, prefix: &str) -> Result<Value, Box<Status>> {
     let text = String::from_utf8_lossy(bytes);
-    serde_json::from_str(&text).map_err(|error| {
+    json_read::parse(&text).map(|parsed| note_fields(parsed, options)).map_err(|error| {
         let message = json_error::describe(&text, &error).1;
         Box::new(Status::bad_request(format!("{prefix}{message}")))
     })

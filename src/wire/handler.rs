@@ -237,9 +237,7 @@ impl ResourceRequest<'_> {
         bytes: &[u8],
     ) -> Result<Request, Box<Status>> {
         let mut options = self.query.options(verb)?;
-        let body::DecodedBody { mut body, duplicates } =
-            body::read(verb, subresource, &self.query, content_type, bytes)?;
-        options.duplicate_fields = duplicates;
+        let mut body = body::read(verb, subresource, &self.query, content_type, bytes, &mut options)?;
         if matches!(verb, Verb::Delete | Verb::DeleteCollection) {
             options.dry_run = body::is_dry_run(content_type, bytes).unwrap_or(options.dry_run);
         }

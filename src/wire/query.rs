@@ -100,7 +100,7 @@ impl Query {
                 .map(|text| text == "true"),
             timeout_seconds: self.number("timeoutSeconds")?,
             managed_fields: true,
-            duplicate_fields: Vec::new(),
+            ..Options::default()
         })
     }
 

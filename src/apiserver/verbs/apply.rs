@@ -57,21 +57,17 @@ fn decode_merged(ctx: &WriteCtx<'_>, value: Value) -> Result<Object, Box<Status>
 /// Applies `fieldValidation` to duplicate fields; unknown fields are always rejected.
 fn check_duplicates(ctx: &mut WriteCtx<'_>) -> Result<(), Box<Status>> {
     let options = &ctx.inbound.request.options;
-    let errors: Vec<_> = options
-        .duplicate_fields
-        .iter()
-        .map(|path| format!("key \"{}\" already set in map", path.rsplit('.').next().unwrap_or(path)))
-        .collect();
+    let errors = decode::strict_errors(&[], options);
     if errors.is_empty() {
         return Ok(());
     }
-    let detail = format!("yaml: unmarshal errors:\n  {}", errors.join("\n  "));
+    let detail = errors.join(", ");
     match options.field_validation {
         FieldValidation::Strict => Err(Box::new(Status::bad_request(format!(
-            "error strict decoding patch: error converting YAML to JSON: {detail}"
+            "error strict decoding YAML: error converting YAML to JSON: {detail}"
         )))),
         FieldValidation::Warn => {
-            ctx.warnings.push(format!("error converting YAML to JSON: {detail}").into());
+            ctx.warnings.extend(errors.into_iter().map(Into::into));
             Ok(())
         }
         FieldValidation::Ignore => Ok(()),

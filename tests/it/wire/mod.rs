@@ -10,6 +10,7 @@
 
 mod bad_requests;
 mod commands;
+mod formats;
 mod helm;
 mod kube_rs;
 mod kubectl_parity;
