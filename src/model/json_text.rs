@@ -30,6 +30,35 @@ pub fn pretty(value: &Value) -> String {
     text
 }
 
+/// Indents compact JSON by two spaces and keeps the order of its fields, like Go's `json.Indent`.
+#[must_use]
+pub fn indent(compact: &str) -> String {
+    let (mut text, mut depth, mut in_string) = (String::new(), 0_usize, false);
+    let new_line = |depth: usize| format!("\n{}", "  ".repeat(depth));
+    let mut chars = compact.trim_end().chars().peekable();
+    while let Some(ch) = chars.next() {
+        if !in_string && matches!(ch, '}' | ']') {
+            depth = depth.saturating_sub(1);
+            text += &new_line(depth);
+        }
+        text.push(ch);
+        match ch {
+            '"' => in_string = !in_string,
+            '\\' => text.extend(chars.next()),
+            _ if in_string => {}
+            '{' | '[' if matches!(chars.peek(), Some('}' | ']')) => text.extend(chars.next()),
+            '{' | '[' => {
+                depth += 1;
+                text += &new_line(depth);
+            }
+            ',' => text += &new_line(depth),
+            ':' => text.push(' '),
+            _ => {}
+        }
+    }
+    text
+}
+
 fn write_indented(text: &mut String, value: &Value, depth: usize) {
     let (open, close, count) = match value {
         Value::Array(items) if !items.is_empty() => ('[', ']', items.len()),

@@ -2,6 +2,13 @@
 //!
 //! Source: `apiserver/pkg/endpoints/handlers/negotiation/negotiate.go`.
 
+use serde_json::Value;
+
+use podlab_apiserver::{Reason, Status};
+use podlab_model::{json_text, ordered_json, yaml};
+
+use super::query::Query;
+
 /// The form in which objects are returned (the `as` parameter).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Representation {
@@ -18,7 +25,29 @@ pub enum Encoding {
     /// Also the fallback for clients that prefer protobuf.
     #[default]
     Json,
+    IndentedJson,
     Yaml,
+}
+
+impl Encoding {
+    /// JSON, indented on request and for programs that show it to people.
+    #[must_use]
+    pub fn json(query: &Query, user_agent: &str) -> Self {
+        let is_pretty = match query.get("pretty").filter(|value| !value.is_empty()) {
+            Some(value) => matches!(value, "1" | "t" | "T" | "true" | "True" | "TRUE"),
+            None => ["curl", "Wget", "Mozilla/5.0"].iter().any(|name| user_agent.starts_with(name)),
+        };
+        if is_pretty { Self::IndentedJson } else { Self::Json }
+    }
+
+    #[must_use]
+    pub fn encode(self, value: &Value) -> String {
+        match self {
+            Self::Json => ordered_json::encode(value),
+            Self::IndentedJson => json_text::indent(&ordered_json::encode(value)),
+            Self::Yaml => yaml::write(value),
+        }
+    }
 }
 
 /// The negotiated response format.
@@ -33,6 +62,17 @@ impl Accept {
     #[must_use]
     pub fn parse(header: &str) -> Self {
         header.split(',').find_map(Self::parse_media_range).unwrap_or_default()
+    }
+
+    /// Like `parse`, for a resource that has no table; 406 if the client accepts nothing else.
+    pub fn parse_without_tables(header: &str) -> Result<Self, Box<Status>> {
+        let others: Vec<&str> = header.split(',').filter(|range| !range.contains("as=Table")).collect();
+        if others.is_empty() {
+            let message = "only the following media types are accepted: application/json, application/yaml, \
+                           application/vnd.kubernetes.protobuf";
+            return Err(Box::new(Status::new(406, Reason::NotAcceptable, message)));
+        }
+        Ok(Self::parse(&others.join(",")))
     }
 
     fn parse_media_range(text: &str) -> Option<Self> {
@@ -58,7 +98,7 @@ impl Accept {
     #[must_use]
     pub fn content_type(self) -> &'static str {
         match self.encoding {
-            Encoding::Json => "application/json",
+            Encoding::Json | Encoding::IndentedJson => "application/json",
             Encoding::Yaml => "application/yaml",
         }
     }

@@ -8,9 +8,10 @@ use serde_json::Value;
 
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::custom_kind::{is_established, kinds_of};
-use podlab_model::{Kind, ObjectKey, Resource as _, metrics, ordered_json, schema};
+use podlab_model::{Kind, ObjectKey, Resource as _, metrics, schema};
 use podlab_session::Cluster;
 
+use super::accept::Encoding;
 use super::discovery::{self, Catalog, Resource};
 use super::openapi::{self, Documents};
 use super::path::ResourcePath;
@@ -27,7 +28,7 @@ pub struct Document {
 
 /// The version or discovery document at `path`, if any.
 #[must_use]
-pub fn find(cluster: &Cluster, path: &str, accept: &str) -> Option<Document> {
+pub fn find(cluster: &Cluster, path: &str, accept: &str, encoding: Encoding) -> Option<Document> {
     let catalog = catalog(cluster);
     let parts: Vec<&str> = path.trim_matches('/').split('/').collect();
     let is_aggregated = discovery::is_aggregated(accept);
@@ -45,7 +46,7 @@ pub fn find(cluster: &Cluster, path: &str, accept: &str) -> Option<Document> {
         ["apis", group, version] => (discovery::resources(&catalog, group, version)?, JSON),
         _ => return None,
     };
-    let bytes = ordered_json::encode(&value).into_bytes().into();
+    let bytes = encoding.encode(&value).into_bytes().into();
     Some(Document { content_type: content_type.into(), bytes })
 }
 

@@ -13,7 +13,7 @@ use podlab_apiserver::{Body as ApiBody, Credentials, Payload, Reason, Request, S
 use podlab_model::Kind;
 use podlab_session::{CallAnswer, Session};
 
-use super::accept::{Accept, Representation};
+use super::accept::{Accept, Encoding};
 use super::path::{self, ResourcePath};
 use super::query::Query;
 use super::rendering::{IncludeObjectPolicy, Rendering};
@@ -37,7 +37,8 @@ pub struct Peer(pub Option<Arc<User>>);
 
 /// Handles one request. Errors become `Status` responses, such as 503 when no API server is available.
 pub async fn handle(state: Arc<ServerState>, request: HttpRequest<Body>) -> Result<Response<Body>, Infallible> {
-    Ok(route(&state, request).await.unwrap_or_else(|rejection| reply::status(&rejection)))
+    let encoding = Encoding::json(&Query::parse(request.uri().query()), header_value(request.headers(), "user-agent"));
+    Ok(route(&state, request).await.unwrap_or_else(|rejection| reply::status(&rejection, encoding)))
 }
 
 async fn route(state: &ServerState, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
@@ -88,7 +89,8 @@ async fn nonresource(
             .await
             .map_err(|_| session_gone())?
     } else {
-        let read_session = move |session: &Session| documents::find(session.cluster(), &path, &accept);
+        let encoding = Encoding::json(query, header_value(headers, "user-agent"));
+        let read_session = move |session: &Session| documents::find(session.cluster(), &path, &accept, encoding);
         state.sender.read(read_session).await.ok_or_else(session_gone)?
     };
     let Some(found) = found else { return Ok(not_found()) };
@@ -132,7 +134,7 @@ impl ResourceRequest<'_> {
         let Some(kind) = kind else { return Ok(not_found()) };
         let Some(subresource) = path::subresource(&self.target.subresource) else { return Ok(not_found()) };
         let verb = self.verb(request.method())?;
-        let response_options = self.response_options(kind, verb, subresource, request.headers());
+        let response_options = self.response_options(kind, verb, subresource, request.headers())?;
         let agent = user_agent_name(header_value(request.headers(), "user-agent"));
         let content_type = header_value(request.headers(), "content-type").to_owned();
         if subresource.is_upgraded() {
@@ -212,10 +214,13 @@ impl ResourceRequest<'_> {
         verb: Verb,
         subresource: Subresource,
         headers: &HeaderMap,
-    ) -> ResponseOptions {
-        let mut accept = Accept::parse(header_value(headers, "accept"));
-        if subresource != Subresource::None && subresource != Subresource::Status {
-            accept.representation = Representation::Object;
+    ) -> Result<ResponseOptions, Box<Status>> {
+        let has_table =
+            kind.is_stored() && matches!(subresource, Subresource::None | Subresource::Status | Subresource::Scale);
+        let header = header_value(headers, "accept");
+        let mut accept = if has_table { Accept::parse(header) } else { Accept::parse_without_tables(header)? };
+        if accept.encoding == Encoding::Json {
+            accept.encoding = Encoding::json(&self.query, header_value(headers, "user-agent"));
         }
         let include = IncludeObjectPolicy::parse(self.query.get("includeObject"));
         let info = kind.info();
@@ -224,7 +229,7 @@ impl ResourceRequest<'_> {
         let version = info.served().find(is_requested).unwrap_or((info.group, info.version));
         let rendering =
             Rendering { kind, version, representation: accept.representation, include, without_headers: false };
-        ResponseOptions { accept, rendering, accepts_gzip: accepts_gzip(headers), verb }
+        Ok(ResponseOptions { accept, rendering, accepts_gzip: accepts_gzip(headers), verb })
     }
 
     fn build_request(

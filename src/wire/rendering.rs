@@ -4,11 +4,11 @@
 
 use serde_json::{Map, Value, json};
 
-use podlab_apiserver::{List, Payload, WatchEvent, WatchEventKind};
+use podlab_apiserver::{List, Payload, Scale, WatchEvent, WatchEventKind};
 use podlab_engine::SimTime;
 use podlab_model::conversion::to_served;
 use podlab_model::{Kind, Object};
-use podlab_printers::{manifest, table};
+use podlab_printers::{date, manifest, table};
 
 use super::accept::Representation;
 
@@ -53,6 +53,7 @@ impl Rendering {
             Payload::Object(object) => self.object(object, now),
             Payload::List(list) => self.list(list, now),
             Payload::Status(status) => status.to_value(),
+            Payload::Scale(scale) if self.representation == Representation::Table => self.scale_table(scale, now),
             Payload::Scale(scale) => scale.to_value(),
             Payload::Token(token) => json!(token),
             Payload::Watching | Payload::Proxy(_) | Payload::Aggregated { .. } | Payload::Stream(_) => Value::Null,
@@ -110,9 +111,24 @@ impl Rendering {
 
     fn table(&self, objects: &[Object], meta: Value, with_headers: bool, now: SimTime) -> Value {
         let mut value = json!({"kind": "Table", "apiVersion": "meta.k8s.io/v1", "metadata": meta});
-        value["columnDefinitions"] = if with_headers { columns(self.kind) } else { Value::Null };
+        value["columnDefinitions"] = if with_headers { columns(table::columns(self.kind)) } else { Value::Null };
         value["rows"] = objects.iter().map(|object| self.row(object, now)).collect();
         value
+    }
+
+    fn scale_table(&self, scale: &Scale, now: SimTime) -> Value {
+        let mut table = self.table(&[], json!({"resourceVersion": scale.revision.to_string()}), false, now);
+        table["columnDefinitions"] =
+            columns(&["Name", "Desired", "Available", "Age"].map(|name| table::Column { name, wide: false }));
+        let cells = json!([
+            scale.key.name,
+            scale.spec_replicas,
+            scale.status_replicas,
+            date::since(scale.created.as_ref(), now)
+        ]);
+        let object = (self.include != IncludeObjectPolicy::None).then(|| scale.to_value());
+        table["rows"] = json!([{"cells": cells, "object": object}]);
+        table
     }
 
     fn row(&self, object: &Object, now: SimTime) -> Value {
@@ -181,11 +197,11 @@ fn metadata_only(object: &Object) -> Value {
     json!({"kind": "PartialObjectMetadata", "apiVersion": "meta.k8s.io/v1", "metadata": metadata})
 }
 
-fn columns(kind: Kind) -> Value {
+fn columns(all: &[table::Column]) -> Value {
     let column = |column: &table::Column| {
         let is_name = column.name == "Name";
         json!({"name": column.name, "type": "string", "format": if is_name { "name" } else { "" },
             "description": "", "priority": i32::from(column.wide)})
     };
-    table::columns(kind).iter().map(column).collect()
+    all.iter().map(column).collect()
 }

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use podlab_apiserver::{Outcome, Payload, Status, Verb};
 use podlab_engine::SimTime;
-use podlab_model::{ordered_json, yaml};
+use podlab_model::ordered_json;
 use podlab_session::CallAnswer;
 
 use super::accept::{Accept, Encoding};
@@ -42,10 +42,7 @@ pub fn append_header(response: &mut Response<Body>, name: &'static str, value: &
 /// A response with a JSON or YAML body.
 #[must_use]
 pub fn document(code: u16, value: &Value, encoding: Encoding, accepts_gzip: bool) -> Response<Body> {
-    let bytes = match encoding {
-        Encoding::Json => ordered_json::encode(value).into_bytes(),
-        Encoding::Yaml => yaml::write(value).into_bytes(),
-    };
+    let bytes = encoding.encode(value).into_bytes();
     let content_type = Accept { encoding, ..Accept::default() }.content_type();
     from_bytes(code, content_type, bytes, accepts_gzip)
 }
@@ -74,8 +71,8 @@ fn gzip(bytes: &[u8]) -> Option<Vec<u8>> {
 
 /// An error response, with `Warning` and `Retry-After` headers where they apply.
 #[must_use]
-pub fn status(status: &Status) -> Response<Body> {
-    let mut response = document(status.code, &status.to_value(), Encoding::Json, false);
+pub fn status(status: &Status, encoding: Encoding) -> Response<Body> {
+    let mut response = document(status.code, &status.to_value(), encoding, false);
     add_warnings(&mut response, &status.warnings);
     if let Some(seconds) = status.details.as_ref().and_then(|details| details.retry_after_seconds) {
         append_header(&mut response, "retry-after", &seconds.to_string());
@@ -88,7 +85,7 @@ pub fn status(status: &Status) -> Response<Body> {
 pub fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Response<Body> {
     let api_response = match outcome {
         Ok(api_response) => api_response,
-        Err(rejection) => return status(rejection),
+        Err(rejection) => return status(rejection, options.accept.encoding),
     };
     let code = match (&api_response.payload, options.verb) {
         (Payload::Status(status), _) => status.code,

@@ -1,7 +1,7 @@
 //! The forms of request and response bodies.
 
-use super::ServedCluster;
 use super::socket::Socket;
+use super::{ServedCluster, kubectl};
 
 const CONFIG_MAPS: &str = "/api/v1/namespaces/default/configmaps";
 
@@ -20,4 +20,29 @@ fn strict_validation_reports_in_the_order_of_the_document() {
     let yaml = "\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  k: a\n  k: b";
     assert_error("POST", "", "application/yaml", yaml, "line 7: key 'k' already set in map");
     assert_error("PATCH", "/a", "application/apply-patch+yaml", yaml, "line 7: key 'k' already set in map");
+}
+
+#[test]
+fn json_is_indented_for_people() {
+    let served = ServedCluster::start("kubectl".into());
+    let get = |path: &str, agent| Socket::open(&served).request_with(&served, "GET", path, agent).text();
+    let missing = get(&format!("{CONFIG_MAPS}/a"), "User-Agent: curl/8");
+    assert!(
+        missing.starts_with("{\n  \"kind\": \"Status\",\n  \"apiVersion\": \"v1\",\n  \"metadata\": {},\n"),
+        "{missing}"
+    );
+    assert!(missing.contains(r#""message": "configmaps \"a\" not found","#), "{missing}");
+    assert!(get("/api?pretty=true", "User-Agent: other").starts_with("{\n"));
+    assert!(get("/api?pretty=false", "User-Agent: curl/8").starts_with("{\""));
+}
+
+#[test]
+fn a_scale_has_a_table_and_a_review_has_none() {
+    let Some(kubectl) = kubectl() else { return };
+    let served = ServedCluster::start(kubectl);
+    served.run("create deployment web --image=nginx:1.27 --replicas=2");
+    served.run_until("get deploy web --subresource=scale", "NAME   DESIRED   AVAILABLE   AGE\nweb    2         2 ");
+    let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
+    let accept = "Accept: application/json;as=Table;v=v1;g=meta.k8s.io";
+    assert_eq!(Socket::open(&served).request_with(&served, "POST", path, accept).code, 406);
 }

@@ -72,6 +72,14 @@ impl Socket {
         self.read_reply()
     }
 
+    /// Like `request`, with more header lines and without a body.
+    pub(super) fn request_with(&mut self, served: &ServedCluster, method: &str, path: &str, headers: &str) -> Reply {
+        let token = &served.identity.token;
+        let head = format!("{method} {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {token}\r\n{headers}\r\n\r\n");
+        assert!(self.send(head.as_bytes()));
+        self.read_reply()
+    }
+
     /// Reads one response; its body is delimited by `Content-Length`.
     pub(super) fn read_reply(&mut self) -> Reply {
         let mut bytes = Vec::new();
