@@ -137,7 +137,7 @@ impl ResourceRequest<'_> {
         let response_options = self.response_options(kind, verb, subresource, request.headers())?;
         let agent = user_agent_name(header_value(request.headers(), "user-agent"));
         let content_type = header_value(request.headers(), "content-type").to_owned();
-        if subresource.is_upgraded() {
+        if subresource.is_upgraded() || subresource == Subresource::Log && upgrade::is_websocket(request.headers()) {
             let parts = request.into_parts().0;
             let mut api_request = match self.build_request(kind, verb, subresource, &agent, &content_type, b"") {
                 Ok(api_request) => api_request,

@@ -27,19 +27,32 @@ const MESSAGE_MAX: usize = 32 * 1024;
 /// longer than this to start a command.
 const START_DELAY: Duration = Duration::from_millis(200);
 
+/// What the error channel carries at the end.
+#[derive(Clone, Copy, Debug)]
+pub enum StatusFormat {
+    /// Before protocol v4: the message of a failure, and nothing on success.
+    Text,
+    Json,
+}
+
 /// Relays data in both directions until the command exits or the client disconnects.
-pub async fn relay(mut socket: WebSocket, mut call: Call, first: Result<StreamChunk, Box<Status>>) {
+pub async fn relay(
+    mut socket: WebSocket,
+    mut call: Call,
+    first: Result<StreamChunk, Box<Status>>,
+    format: StatusFormat,
+) {
     tokio::time::sleep(START_DELAY).await;
     let first_sent = match &first {
-        Ok(chunk) => send_chunk(&mut socket, chunk).await,
-        Err(status) => send_final_status(&mut socket, &failure(status)).await,
+        Ok(chunk) => send_chunk(&mut socket, format, chunk).await,
+        Err(status) => send_final_status(&mut socket, format, &failure(status)).await,
     };
     let Ok(mut is_over) = first_sent else { return };
     while !is_over {
         let done = tokio::select! {
             reply = call.next() => match reply.map(|reply| reply.response) {
-                Some(CallAnswer::Stream(chunk)) => send_chunk(&mut socket, &chunk).await,
-                Some(CallAnswer::Outcome(Err(status))) => send_final_status(&mut socket, &failure(&status)).await,
+                Some(CallAnswer::Stream(chunk)) => send_chunk(&mut socket, format, &chunk).await,
+                Some(CallAnswer::Outcome(Err(status))) => send_final_status(&mut socket, format, &failure(&status)).await,
                 Some(_) => Ok(false),
                 None => Ok(true),
             },
@@ -55,6 +68,10 @@ pub async fn relay(mut socket: WebSocket, mut call: Call, first: Result<StreamCh
         let Ok(now_over) = done else { return };
         is_over = now_over;
     }
+    close(socket).await;
+}
+
+pub(super) async fn close(mut socket: WebSocket) {
     let close_frame = CloseFrame { code: close_code::NORMAL, reason: "".into() };
     // The client may be gone already.
     drop(socket.send(Message::Close(Some(close_frame))).await);
@@ -82,7 +99,7 @@ fn handle_client_message(call: &Call, bytes: &[u8]) {
 }
 
 /// Sends stdout and stderr; returns whether the command has exited.
-async fn send_chunk(socket: &mut WebSocket, chunk: &StreamChunk) -> Result<bool, axum::Error> {
+async fn send_chunk(socket: &mut WebSocket, format: StatusFormat, chunk: &StreamChunk) -> Result<bool, axum::Error> {
     for (channel, bytes) in [(STDOUT, &chunk.stdout), (STDERR, &chunk.stderr)] {
         for piece in bytes.chunks(MESSAGE_MAX) {
             send(socket, channel, piece).await?;
@@ -90,12 +107,16 @@ async fn send_chunk(socket: &mut WebSocket, chunk: &StreamChunk) -> Result<bool,
     }
     match chunk.exit_code {
         None => Ok(false),
-        Some(code) => send_final_status(socket, &exit_status(code)).await,
+        Some(code) => send_final_status(socket, format, &exit_status(code)).await,
     }
 }
 
-async fn send_final_status(socket: &mut WebSocket, status: &Value) -> Result<bool, axum::Error> {
-    send(socket, ERROR, status.to_string().as_bytes()).await?;
+async fn send_final_status(socket: &mut WebSocket, format: StatusFormat, status: &Value) -> Result<bool, axum::Error> {
+    match (format, status["message"].as_str()) {
+        (StatusFormat::Json, _) => send(socket, ERROR, status.to_string().as_bytes()).await?,
+        (StatusFormat::Text, Some(message)) => send(socket, ERROR, message.as_bytes()).await?,
+        (StatusFormat::Text, None) => {}
+    }
     Ok(true)
 }
 

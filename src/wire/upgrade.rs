@@ -1,4 +1,4 @@
-//! WebSocket upgrades for exec, attach and port-forward.
+//! WebSocket upgrades for logs, exec, attach and port-forward.
 //!
 //! kubectl 1.31 and later try a WebSocket first and fall back to SPDY, which podlab rejects with an explanation. Source:
 //! `client-go/tools/remotecommand/fallback.go`, `apiserver/pkg/util/proxy/streamtranslator.go`.
@@ -13,11 +13,16 @@ use podlab_apiserver::{Body as ApiBody, Payload, Reason, Status, StreamChunk};
 use podlab_session::CallAnswer;
 
 use super::framing::Framing;
+use super::remote_command::StatusFormat;
 use super::session_channel::Call;
-use super::{port_forward, remote_command};
+use super::{log_socket, port_forward, remote_command};
 
 /// Protocols of exec and attach, the best first. Source: `apimachinery/pkg/util/remotecommand/constants.go`.
-const REMOTE_COMMAND_PROTOCOLS: [&str; 2] = ["v5.channel.k8s.io", "v4.channel.k8s.io"];
+const REMOTE_COMMAND_PROTOCOLS: [&str; 3] = ["v5.channel.k8s.io", "v4.channel.k8s.io", FIRST_CHANNEL_PROTOCOL];
+const FIRST_CHANNEL_PROTOCOL: &str = "channel.k8s.io";
+/// Protocols of logs. Source: `apimachinery/pkg/util/httpstream/wsstream/stream.go`.
+const LOG_PROTOCOLS: [&str; 2] = ["binary.k8s.io", BASE64_LOG_PROTOCOL];
+const BASE64_LOG_PROTOCOL: &str = "base64.binary.k8s.io";
 /// SPDY/3.1 in a WebSocket. Source: `apimachinery/pkg/util/portforward/constants.go`.
 const SPDY_TUNNEL_PROTOCOL: &str = "SPDY/3.1+portforward.k8s.io";
 /// Protocols of port-forward: that of kubectl, and that of client libraries.
@@ -39,7 +44,10 @@ pub async fn handle(
     ports: Vec<u16>,
 ) -> Result<Response<Body>, Box<Status>> {
     let first = match wait_for_stream(&mut call).await {
-        Err(rejection) if *body == ApiBody::PortForward || !rejection.message.starts_with(KUBELET_ERROR_PREFIX) => {
+        Err(rejection)
+            if matches!(body, ApiBody::PortForward | ApiBody::Log(_))
+                || !rejection.message.starts_with(KUBELET_ERROR_PREFIX) =>
+        {
             return Err(rejection);
         }
         first => first,
@@ -47,6 +55,11 @@ pub async fn handle(
     let Ok(upgrade) = WebSocketUpgrade::from_request_parts(&mut parts, &()).await else {
         return Err(first.err().unwrap_or_else(|| websocket_required(&parts.headers)));
     };
+    if matches!(body, ApiBody::Log(_)) {
+        let (upgrade, first) = (upgrade.protocols(LOG_PROTOCOLS), first?);
+        let is_base64 = upgrade.selected_protocol().is_some_and(|chosen| chosen == BASE64_LOG_PROTOCOL);
+        return Ok(upgrade.on_upgrade(move |socket| log_socket::relay(socket, call, first, is_base64)));
+    }
     if *body == ApiBody::PortForward {
         let upgrade = upgrade.protocols(PORT_FORWARD_PROTOCOLS);
         let framing = match upgrade.selected_protocol() {
@@ -63,10 +76,12 @@ pub async fn handle(
         return Ok(upgrade.on_upgrade(move |socket| port_forward::relay(socket, call, framing)));
     }
     let upgrade = upgrade.protocols(REMOTE_COMMAND_PROTOCOLS);
-    if upgrade.selected_protocol().is_none() {
+    if upgrade.selected_protocol().is_none() && parts.headers.contains_key("sec-websocket-protocol") {
         return Err(unknown_protocol(&parts.headers, &REMOTE_COMMAND_PROTOCOLS));
     }
-    Ok(upgrade.on_upgrade(move |socket| remote_command::relay(socket, call, first)))
+    let is_first_version = upgrade.selected_protocol().is_none_or(|chosen| chosen == FIRST_CHANNEL_PROTOCOL);
+    let format = if is_first_version { StatusFormat::Text } else { StatusFormat::Json };
+    Ok(upgrade.on_upgrade(move |socket| remote_command::relay(socket, call, first, format)))
 }
 
 /// Waits until the kubelet has accepted the request.

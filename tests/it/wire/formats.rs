@@ -1,5 +1,7 @@
 //! The forms of request and response bodies.
 
+use std::time::Duration;
+
 use super::socket::Socket;
 use super::{ServedCluster, kubectl};
 
@@ -45,4 +47,28 @@ fn a_scale_has_a_table_and_a_review_has_none() {
     let path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
     let accept = "Accept: application/json;as=Table;v=v1;g=meta.k8s.io";
     assert_eq!(Socket::open(&served).request_with(&served, "POST", path, accept).code, 406);
+}
+
+#[test]
+fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
+    let Some(kubectl) = kubectl() else { return };
+    let served = ServedCluster::start(kubectl);
+    served.run("run a --image=busybox:1.36 -- sh -c 'echo alive; sleep 999'");
+    served.run_until("logs a", "alive");
+    for (path, protocol, frame) in [
+        ("log", "binary.k8s.io", &b"\x82\x06alive\n"[..]),
+        ("log", "base64.binary.k8s.io", b"\x81\x08YWxpdmUK"),
+        ("exec?command=hostname&stdout=1", "channel.k8s.io", b"\x82\x03\x01a\n"),
+    ] {
+        let mut socket = Socket::open(&served);
+        let head = format!(
+            "GET /api/v1/namespaces/default/pods/a/{path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {}\r\n\
+             Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n\
+             Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: {protocol}\r\n\r\n",
+            served.identity.token
+        );
+        assert!(socket.send(head.as_bytes()));
+        let (bytes, normal_close) = (socket.read_remaining(Duration::from_secs(2)), b"\x88\x02\x03\xe8");
+        assert!(bytes.ends_with(&[b"\r\n\r\n", frame, normal_close].concat()), "{}", bytes.escape_ascii());
+    }
 }
