@@ -119,9 +119,9 @@ impl ResourceRequest<'_> {
         if proxy::matches_path(&self.target) {
             let (parts, body) = request.into_parts();
             let bytes = to_bytes(body, body::BYTES_MAX).await.map_err(|_| too_large())?;
-            let forwarded =
-                proxy::forwarded_request(&parts.method, &self.target, parts.uri.query(), &parts.headers, &bytes);
-            let response = proxy::handle(&self.state.sender, self.credentials, &self.target, forwarded).await?;
+            let forwarded = proxy::forwarded_request(&parts.method, &parts.uri, &parts.headers, &bytes);
+            let response =
+                proxy::handle(&self.state.sender, self.credentials, &self.target, &parts.uri, forwarded).await?;
             return response.ok_or_else(session_gone);
         }
         let target = self.target.clone();

@@ -24,6 +24,7 @@ pub mod http1;
 pub mod identity;
 pub mod kubeconfig;
 pub mod lingering;
+pub mod links;
 pub mod log_socket;
 pub mod node_proxy;
 pub mod openapi;

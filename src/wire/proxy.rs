@@ -1,10 +1,10 @@
 //! The `proxy` subresource of Pods and Services: the API server forwards an HTTP request into the cluster.
 //!
-//! Source: `pkg/registry/core/{pod,service}`, `ResourceLocation`, `apimachinery/pkg/util/proxy`. **Not modelled.** HTTPS
-//! backends, and upstream's rewriting of links in pages.
+//! Source: `pkg/registry/core/{pod,service}`, `ResourceLocation`, `apimachinery/pkg/util/proxy`. **Not modelled.** TLS to the
+//! backend: `https:` is asked as HTTP.
 
 use axum::body::Body;
-use axum::http::{HeaderName, HeaderValue, Method, Response, StatusCode};
+use axum::http::{HeaderName, HeaderValue, Method, Response, StatusCode, Uri};
 
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::{Body as ApiBody, Credentials, Reason, Request, Status, Subresource, Verb};
@@ -16,7 +16,7 @@ use podlab_session::CallAnswer;
 
 use super::path::ResourcePath;
 use super::session_channel::{Call, SessionSender};
-use super::users;
+use super::{links, reply, users};
 
 #[must_use]
 pub fn matches_path(target: &ResourcePath) -> bool {
@@ -41,6 +41,7 @@ pub async fn handle(
     sender: &SessionSender,
     credentials: Credentials,
     target: &ResourcePath,
+    uri: &Uri,
     request: ForwardedRequest,
 ) -> Result<Option<Response<Body>>, Box<Status>> {
     let (requested, verb) = (target.clone(), verb_for_method(&request.method));
@@ -56,6 +57,14 @@ pub async fn handle(
     };
     let Some(found) = sender.read(move |session| read_cluster(session.cluster())).await else { return Ok(None) };
     let backend = found?;
+    let prefix = format!("/api/v1/namespaces/{}/{}/{}/proxy", target.namespace, target.resource, target.name);
+    // Relative links of the page work only below the slash.
+    if backend_path(uri).is_none() && matches!(request.method.as_str(), "GET" | "HEAD") {
+        let mut redirect = Response::new(Body::empty());
+        *redirect.status_mut() = StatusCode::MOVED_PERMANENTLY;
+        reply::append_header(&mut redirect, "location", &format!("{prefix}{}", request.path));
+        return Ok(Some(redirect));
+    }
     // The tunnel to the Pod uses the server's own privileges, not the client's.
     let user = std::sync::Arc::new(users::admin());
     let tunnel_request =
@@ -64,7 +73,7 @@ pub async fn handle(
         tunnel_request.named(backend.pod.as_str()).part(Subresource::PortForward).body(ApiBody::PortForward);
     let Some(mut call) = sender.call(tunnel_request).await else { return Ok(None) };
     Ok(match send(&mut call, backend.port, request).await {
-        Some(ForwardOutcome::Response(upstream)) => Some(response(&upstream)),
+        Some(ForwardOutcome::Response(upstream)) => Some(response(upstream, &prefix)),
         Some(_) => {
             let (address, port) = (&backend.address, backend.port);
             let why = format!("dial tcp {address}:{port}: connect: connection refused");
@@ -102,7 +111,22 @@ async fn send(call: &mut Call, port: u16, request: ForwardedRequest) -> Option<F
     }
 }
 
-fn response(upstream: &HttpResponse) -> Response<Body> {
+/// What follows `/api/v1/namespaces/NAMESPACE/RESOURCE/NAME/proxy/`, as the client wrote it.
+fn backend_path(uri: &Uri) -> Option<&str> {
+    uri.path().splitn(9, '/').nth(8)
+}
+
+fn response(mut upstream: HttpResponse, prefix: &str) -> Response<Body> {
+    for (_, value) in upstream.headers.iter_mut().filter(|(name, _)| name.eq_ignore_ascii_case("location")) {
+        *value = links::rewrite_url(value, prefix);
+    }
+    // Simulated servers may leave the type out.
+    let content_type = upstream.headers.iter().find(|(name, _)| name.eq_ignore_ascii_case("content-type"));
+    if let Ok(page) = std::str::from_utf8(&upstream.body)
+        && content_type.map_or(page.starts_with('<'), |(_, value)| value.starts_with("text/html"))
+    {
+        upstream.body = links::rewrite_html(page, prefix).into_bytes().into();
+    }
     let mut response = Response::new(Body::from(upstream.body.to_vec()));
     *response.status_mut() = StatusCode::from_u16(upstream.status).unwrap_or(StatusCode::BAD_GATEWAY);
     for (name, value) in &upstream.headers {
@@ -192,21 +216,15 @@ fn unavailable(why: &str) -> Box<Status> {
 
 /// Builds the request for the backend, without the `Authorization` and connection-level headers.
 #[must_use]
-pub fn forwarded_request(
-    method: &Method,
-    target: &ResourcePath,
-    query: Option<&str>,
-    headers: &axum::http::HeaderMap,
-    body: &[u8],
-) -> ForwardedRequest {
-    let query = query.map(|query| format!("?{query}")).unwrap_or_default();
+pub fn forwarded_request(method: &Method, uri: &Uri, headers: &axum::http::HeaderMap, body: &[u8]) -> ForwardedRequest {
+    let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     let is_forwarded =
         |name: &str| !matches!(name, "authorization" | "connection" | "host" | "upgrade" | "content-length");
     let headers = headers.iter().filter(|(name, _)| is_forwarded(name.as_str()));
     let headers = headers.filter_map(|(name, value)| Some((name.as_str().to_owned(), value.to_str().ok()?.to_owned())));
     ForwardedRequest {
         method: method.as_str().to_owned(),
-        path: format!("/{}{query}", target.rest),
+        path: format!("/{}{query}", backend_path(uri).unwrap_or_default()),
         headers: headers.collect(),
         body: body.to_vec(),
     }

@@ -1,5 +1,6 @@
 //! The `proxy` subresource.
 
+use super::socket::Socket;
 use super::{ServedCluster, kubectl};
 
 #[test]
@@ -12,4 +13,18 @@ fn a_role_grants_the_name_as_it_is_written_in_the_path() {
     let other = get("http:other:80");
     assert!(other.contains("(Forbidden)"), "{other}");
     assert!(get("http:mine:80").contains("(NotFound)"));
+}
+
+#[test]
+fn links_lead_through_the_proxy_again() {
+    let Some(kubectl) = kubectl() else { return };
+    let served = ServedCluster::start(kubectl);
+    let prefix = "/api/v1/namespaces/default/pods/web/proxy";
+    served.run("run web --image=nginx:1.27");
+    served.run_until(&format!("get --raw {prefix}/"), "Welcome");
+    let page = |prefix| format!(r#"<a id="/a" href="{prefix}/b?c=/d"> src=/e <img src="f"><a href="//g/">"#);
+    served.run_with_stdin("exec -i web -- sh -c 'cat > /usr/share/nginx/html/index.html'", &page(""));
+    assert_eq!(served.run(&format!("get --raw {prefix}/")).out, page(prefix));
+    let reply = Socket::open(&served).request(&served, "GET", &format!("{prefix}?a=b"), "", b"");
+    assert!(reply.code == 301 && reply.head.contains(&format!("location: {prefix}/?a=b")), "{reply:?}");
 }
