@@ -13,6 +13,7 @@ use podlab_model::toleration::is_tolerated;
 use podlab_model::{Meta, Pod, Quantity};
 
 use super::eviction::Pressure;
+use super::extended_resources::with_extended;
 use super::pod_worker::{PodWorker, Source, Termination};
 use super::preemption;
 use super::shared::Scope;
@@ -49,7 +50,7 @@ pub fn admit<'a>(
     let pod = &worker.pod;
     check_pressure(worker, scope)?;
     check_sysctls(pod)?;
-    fits_allocatable(&worker.requests, others.clone(), &scope.shared.config.allocatable)?;
+    fits_allocatable(&worker.requests, others.clone(), &with_extended(&scope.shared.config.allocatable, scope))?;
     if let Some(node) = scope.node() {
         check_node_affinity(pod, node)?;
         let taints = node.spec.as_ref().and_then(|spec| spec.taints.as_deref()).unwrap_or_default();

@@ -31,6 +31,7 @@ pub mod dispatch;
 pub mod environment;
 pub mod ephemeral;
 pub mod eviction;
+mod extended_resources;
 pub mod hook;
 pub mod host;
 pub mod image_gc;

@@ -16,6 +16,7 @@ use podlab_model::metav1::WireQuantity;
 use podlab_model::{KUBERNETES_VERSION, Kind, Object, time};
 
 use super::config::KubeletConfig;
+use super::extended_resources::with_extended;
 use super::shared::{Call, Scope, Shared, purpose};
 
 /// How long to wait after a failed registration. Upstream it doubles from 200 ms to 7 s (`registerWithAPIServer`).
@@ -220,8 +221,13 @@ impl NodeStatusReporter {
 
     fn status(&self, scope: &Scope<'_, '_>) -> NodeStatus {
         let config = &scope.shared.config;
-        let quantities = |map: &BTreeMap<String, String>| {
-            Some(map.iter().map(|(name, text)| (name.clone(), WireQuantity(text.clone()))).collect())
+        let quantities = |own| {
+            Some(
+                with_extended(own, scope)
+                    .iter()
+                    .map(|(name, text)| (name.clone(), WireQuantity(text.clone())))
+                    .collect(),
+            )
         };
         let address = |type_: &str, address: String| NodeAddress { type_: type_.to_owned(), address };
         NodeStatus {

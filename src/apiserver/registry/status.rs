@@ -44,7 +44,10 @@ const TRANSIENT_CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgres
 pub(super) fn merge(old: &Object, sent: &Object) -> Object {
     match (old, sent) {
         (Object::Pod(old), Object::Pod(sent)) => merge_pod_status(old, sent).into(),
-        (Object::Node(old), Object::Node(sent)) => merged!(old, sent),
+        (Object::Node(old), Object::Node(sent)) => {
+            let sent = &with_stored_extended_resources(sent, old);
+            merged!(old, sent)
+        }
         (Object::Deployment(old), Object::Deployment(sent)) => merged!(old, sent),
         (Object::ReplicaSet(old), Object::ReplicaSet(sent)) => merged!(old, sent),
         (Object::Namespace(old), Object::Namespace(sent)) => merged!(old, sent),
@@ -57,6 +60,17 @@ where
     Object: From<S> + From<Arc<S>>,
 {
     S::of(sent).map_or_else(|| Arc::clone(old).into(), |sent| replace_status_with(old, sent, |_, _| {}))
+}
+
+/// A kubelet patches only what it has changed, so a report cannot undo an extended resource that it has not seen yet.
+fn with_stored_extended_resources(sent: &Arc<core::Node>, old: &core::Node) -> Arc<core::Node> {
+    let mut node = Arc::clone(sent);
+    let stored = old.status.iter().flat_map(|status| status.capacity.iter().flatten());
+    for (name, amount) in stored.filter(|(name, _)| name.contains('/')) {
+        let status = Arc::make_mut(&mut node).status.get_or_insert_default();
+        status.capacity.get_or_insert_default().insert(name.clone(), amount.clone());
+    }
+    node
 }
 
 fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {

@@ -2,6 +2,7 @@
 
 mod custom_resources;
 mod kubectl_verbs;
+mod nodes;
 mod requests;
 
 use podlab::cluster::Cluster;
