@@ -2,6 +2,8 @@
 //!
 //! Models `makeMounts` in `pkg/kubelet/kubelet_pods.go` and `pkg/volume/util/subpath`.
 
+use std::collections::BTreeSet;
+
 use podlab_machine::fs::{Directory, Node, path};
 use podlab_machine::{Mount, MountSource, MountedVolume, VolumeHandle};
 use podlab_model::Meta;
@@ -50,7 +52,7 @@ impl PodWorker {
         };
         let sub_path = match (&mount.sub_path, &mount.sub_path_expr) {
             (Some(path), _) if !path.is_empty() => path.clone(),
-            (_, Some(expression)) => environment::expand(expression, env),
+            (_, Some(expression)) => expand_sub_path(expression, env).map_err(ConfigError::Invalid)?,
             _ => String::new(),
         };
         let mut source = mounted.source.clone();
@@ -84,6 +86,26 @@ impl PodWorker {
         }
         Ok(MountSource::Volume(copy.clone()))
     }
+}
+
+/// The API server can check only the expression, not the path that comes of it.
+fn expand_sub_path(expression: &str, env: &[(String, String)]) -> Result<String, String> {
+    let unescaped = expression.split("$$").flat_map(|part| part.split("$(").skip(1));
+    let names = unescaped.filter_map(|rest| Some(rest.split_once(')')?.0));
+    let is_missing =
+        |name: &&str| env.iter().rfind(|(known, _)| known == name).is_none_or(|(_, value)| value.is_empty());
+    let missing: BTreeSet<&str> = names.filter(is_missing).collect();
+    if !missing.is_empty() {
+        return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));
+    }
+    let path = environment::expand(expression, env);
+    if path.starts_with('/') {
+        return Err(format!("error SubPath `{path}` must not be an absolute path"));
+    }
+    if path.split('/').any(|part| part == "..") {
+        return Err(format!("unable to provision SubPath `{path}`: must not contain '..'"));
+    }
+    Ok(path)
 }
 
 /// Creates the directory of a `subPath` if it does not exist.

@@ -32,3 +32,29 @@ fn an_extended_resource_is_allocatable_until_it_is_removed() {
         $ get node node-1 -o 'jsonpath={.status..example\.com/dongle}'"#,
     );
 }
+
+#[test]
+fn a_sub_path_is_checked_after_expansion() {
+    let container = r#"env: [{name: P, valueFrom: {fieldRef: {fieldPath: "metadata.annotations['p']"}}}], "#.to_owned()
+        + "volumeMounts: [{name: v, mountPath: /v, subPathExpr: $(P)}]";
+    assert_transcript(
+        &mut cluster_with(&pod("a", &container, "volumes: [{name: v, emptyDir: {}}]")),
+        "$ get pod a -o 'jsonpath={..waiting.reason}: {..waiting.message}'
+        CreateContainerConfigError: missing value for P
+        $ annotate pod a p=/tmp
+        pod/a annotated
+        $ sleep 20
+        $ get pod a -o jsonpath={..waiting.message}
+        error SubPath `/tmp` must not be an absolute path
+        $ annotate pod a --overwrite p=..
+        pod/a annotated
+        $ sleep 20
+        $ get pod a -o jsonpath={..waiting.message}
+        unable to provision SubPath `..`: must not contain '..'
+        $ annotate pod a --overwrite p=logs
+        pod/a annotated
+        $ sleep 20
+        $ get pod a -o jsonpath={.status.phase}
+        Running",
+    );
+}
