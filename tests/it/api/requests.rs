@@ -112,3 +112,14 @@ fn events_are_selected_by_the_names_of_their_own_group() {
     assert_eq!(list("reportingController=c,regarding.name=web"), json!(["a"]));
     assert_eq!(list("reportingController=d"), json!([]));
 }
+
+#[test]
+fn the_names_of_sysctls_are_checked() {
+    let pod = "metadata: {name: a}
+spec:
+  containers: [{name: a, image: a}]
+  securityContext: {sysctls: [{name: foo-}, {name: kernel/shmmax}, {name: safe-and-unsafe}, {name: bar..}]}";
+    let error = create(&mut Standalone::new(SimTime::ZERO), Kind::Pod, pod).to_string();
+    let is_refused = [0, 1, 2, 3].map(|index| error.contains(&format!("sysctls[{index}].name: Invalid value")));
+    assert_eq!(is_refused, [true, false, false, true], "{error}");
+}

@@ -1,13 +1,18 @@
 //! Validation of Pod and container security contexts. Source: `validatePodSpecSecurityContext`, `ValidateSecurityContext`.
 
+use std::collections::BTreeSet;
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
-use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext};
+use podlab_model::core::{PodSpec, SeccompProfile, SecurityContext, Sysctl};
 use podlab_model::names;
 
 use super::validate_one_of;
 
 const PROFILES: [&str; 3] = ["Localhost", "RuntimeDefault", "Unconfined"];
+/// Source: `SysctlMaxLength`, `SysctlContainSlashFmt`.
+const SYSCTL_LENGTH_MAX: usize = 253;
+const SYSCTL_PATTERN: &str = r"^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$";
 
 pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
     let Some(context) = &spec.security_context else { return };
@@ -24,6 +29,7 @@ pub(super) fn validate(spec: &PodSpec, field: Path<'_>, errors: &mut Errors) {
         let detail = "ShareProcessNamespace and HostPID cannot both be enabled";
         errors.invalid(field.child("shareProcessNamespace"), true, detail);
     }
+    validate_sysctls(context.sysctls.as_deref().unwrap_or_default(), field.child("sysctls"), errors);
     let changes = ["Always", "OnRootMismatch"];
     validate_one_of(context.fs_group_change_policy.as_deref(), &changes, field.child("fsGroupChangePolicy"), errors);
     validate_seccomp(context.seccomp_profile.as_ref(), field.child("seccompProfile"), errors);
@@ -53,6 +59,27 @@ pub(super) fn validate_container(context: &SecurityContext, field: Path<'_>, err
     if added.iter().any(|one| one == "CAP_SYS_ADMIN") {
         let detail = "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN";
         errors.invalid(field, reported, detail);
+    }
+}
+
+fn validate_sysctls(sysctls: &[Sysctl], field: Path<'_>, errors: &mut Errors) {
+    let is_plain = |ch: char| ch.is_ascii_lowercase() || ch.is_ascii_digit();
+    let is_segment = |text: &str| {
+        text.starts_with(is_plain)
+            && text.ends_with(is_plain)
+            && text.chars().all(|ch| is_plain(ch) || matches!(ch, '-' | '_'))
+    };
+    let mut seen = BTreeSet::new();
+    for (index, sysctl) in sysctls.iter().enumerate() {
+        let (name, item) = (sysctl.name.as_str(), field.index(index));
+        if name.is_empty() {
+            errors.required(item.child("name"), "");
+        } else if name.len() > SYSCTL_LENGTH_MAX || !name.split(['.', '/']).all(is_segment) {
+            let detail = format!("must have at most {SYSCTL_LENGTH_MAX} characters and match regex {SYSCTL_PATTERN}");
+            errors.invalid(item.child("name"), name, detail);
+        } else if !seen.insert(name) {
+            errors.duplicate(item.child("name"), name);
+        }
     }
 }
 
