@@ -50,6 +50,9 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     let has_namespace_finalizers = matches!(&object, Object::Namespace(namespace)
         if namespace.spec.as_ref().and_then(|spec| spec.finalizers.as_ref()).is_some_and(|all| !all.is_empty()));
     if !must_wait && !has_namespace_finalizers {
+        if matches!(object, Object::Pod(_)) {
+            mark_terminating(&mut object, 0, ctx);
+        }
         return Ok(remove(ctx, entry, object, verb));
     }
     mark_terminating(&mut object, grace, ctx);
@@ -228,12 +231,11 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
     let requested = options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
     // A negative period becomes 1 s, so that the deletion still goes through the kubelet.
     let requested = if requested < 0 { 1 } else { requested };
-    if pod.node_name().is_empty() || pod.is_terminal() {
-        return 0;
-    }
-    // A later deletion may only shorten the grace period.
-    match pod.metadata.deletion_grace_period_seconds {
-        Some(before) if options.grace_period_seconds != Some(0) => requested.min(before),
+    match (pod.metadata.deletion_grace_period_seconds, options.grace_period_seconds) {
+        // A later deletion changes the grace period only by asking for a shorter one.
+        (Some(before), None) => before,
+        (Some(before), Some(_)) => requested.min(before),
+        _ if pod.node_name().is_empty() || pod.is_terminal() => 0,
         _ => requested,
     }
 }

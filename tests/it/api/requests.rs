@@ -123,3 +123,27 @@ spec:
     let is_refused = [0, 1, 2, 3].map(|index| error.contains(&format!("sysctls[{index}].name: Invalid value")));
     assert_eq!(is_refused, [true, false, false, true], "{error}");
 }
+
+#[test]
+fn a_pod_that_has_ended_keeps_the_time_of_its_first_deletion() {
+    let mut server = Standalone::new(SimTime::ZERO);
+    let delete = |server: &mut Standalone, name| {
+        let metadata = send(server, request(Verb::Delete, Kind::Pod, name))["metadata"].take();
+        json!([metadata["deletionGracePeriodSeconds"], metadata["deletionTimestamp"]])
+    };
+    for name in ["a", "b"] {
+        create(
+            &mut server,
+            Kind::Pod,
+            &format!("metadata: {{name: {name}}}\nspec: {{nodeName: a, containers: [{{name: a, image: a}}]}}"),
+        );
+    }
+    let first = delete(&mut server, "a");
+    server.advance(SimTime::from_secs(5));
+    for name in ["a", "b"] {
+        let ended = Body::Patch(PatchType::Merge, json!({"status": {"phase": "Succeeded"}}));
+        send(&mut server, request(Verb::Patch, Kind::Pod, name).part(Subresource::Status).body(ended));
+    }
+    assert_eq!(delete(&mut server, "a"), first);
+    assert_eq!(delete(&mut server, "b"), json!([0, podlab::model::time::time(server.now())]));
+}
