@@ -54,7 +54,7 @@ impl History {
         // Revisions that the selector no longer matches are kept: no other owner could use them.
         claim.claimed.append(&mut claim.release);
         let mut all = claim.claimed.clone();
-        all.sort_by(|one, two| (one.revision, one.metadata.name()).cmp(&(two.revision, two.metadata.name())));
+        all.sort_by_cached_key(|one| (one.revision, one.metadata.created_at(), one.metadata.name().to_owned()));
         (Self { all }, claim)
     }
 
@@ -103,6 +103,15 @@ impl TemplateRevision {
             Self::Current(revision) => revision.metadata.name(),
             Self::Earlier(revision) | Self::New(revision) => revision.metadata.name(),
         }
+    }
+
+    /// Whether a revision with other data has the name, so that the owner must count a collision.
+    #[must_use]
+    pub fn collides(&self, caches: &Caches) -> bool {
+        let Self::New(new) = self else { return false };
+        caches
+            .get::<ControllerRevision>(new.metadata.namespace(), new.metadata.name())
+            .is_some_and(|other| other.data != new.data)
     }
 
     /// The write that must succeed before the revision can be used.

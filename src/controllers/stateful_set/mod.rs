@@ -107,6 +107,11 @@ impl Controller for StatefulSetController {
             .stage(patches.into_iter().map(tagged(ADOPT)).collect());
         let collisions = set.status.as_ref().and_then(|status| status.collision_count);
         let template_revision = history.template_revision(Kind::StatefulSet, &set.metadata, &spec.template, collisions);
+        if template_revision.collides(caches) {
+            let mut set = (**set).clone();
+            set.status.get_or_insert_default().collision_count = Some(collisions.unwrap_or(0).saturating_add(1));
+            return plan.then(ctx.request_with(Verb::Update, set).part(Subresource::Status));
+        }
         if let Some(request) = template_revision.request(ctx) {
             // The watch event of the new revision triggers the next sync.
             return plan.stage(vec![Call { request, tag: REVISION }]);

@@ -4,6 +4,7 @@ mod custom_resources;
 mod kubectl_verbs;
 mod nodes;
 mod requests;
+mod revisions;
 
 use podlab::cluster::Cluster;
 use podlab::engine::{SimDuration, SimTime};

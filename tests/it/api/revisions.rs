@@ -1,0 +1,20 @@
+//! ControllerRevisions whose names collide.
+
+use super::{apply, cluster_with, wait, workload};
+use crate::ha::kubectl;
+
+#[test]
+fn a_taken_name_counts_as_a_collision() {
+    for kind in ["DaemonSet", "StatefulSet"] {
+        let manifest = workload("apps/v1", kind, "a", "selector: {matchLabels: {app: a}}");
+        let mut cluster = cluster_with(&manifest);
+        let name = kubectl(&mut cluster, "get controllerrevisions -o jsonpath={.items[0].metadata.name}");
+        kubectl(&mut cluster, &format!("delete {kind} a"));
+        wait(&mut cluster, 40);
+        let other =
+            format!("apiVersion: apps/v1\nkind: ControllerRevision\nmetadata: {{name: {name}}}\ndata: {{a: b}}\n");
+        apply(&mut cluster, &(other + &manifest));
+        assert_eq!(kubectl(&mut cluster, &format!("get {kind} a -o jsonpath={{.status.collisionCount}}")), "1");
+        assert_eq!(kubectl(&mut cluster, "get pods -o jsonpath={..phase}"), "Running");
+    }
+}
