@@ -213,6 +213,8 @@ fn release(volume: &PersistentVolume) -> Vec<Step> {
         |reason: &'static str, text: String| Step::VolumePhase("Failed", Some((EventType::Warning, reason, text)));
     match reclaim_policy(volume) {
         "Delete" if volume.metadata.annotation(PROVISIONED_BY).is_some_and(|by| !by.starts_with("kubernetes.io/")) => {}
+        // A CSI volume is left to its driver, whether or not that runs.
+        "Delete" if volume.spec.as_ref().is_some_and(|spec| spec.csi.is_some()) => {}
         "Delete" => steps.push(match undeletable(volume) {
             Some(why) => failed("VolumeFailedDelete", why),
             None => Step::DeleteVolume,

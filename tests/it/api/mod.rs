@@ -5,6 +5,7 @@ mod kubectl_verbs;
 mod nodes;
 mod requests;
 mod revisions;
+mod volumes;
 
 use podlab::cluster::Cluster;
 use podlab::engine::{SimDuration, SimTime};

@@ -1,0 +1,31 @@
+//! Claims and volumes after they were bound.
+
+use super::{assert_transcript, cluster_with};
+
+const CLAIM: &str = "
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
+spec: {storageClassName: disks, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}";
+
+#[test]
+fn a_volume_of_an_absent_driver_stays_released() {
+    let volume = "apiVersion: v1
+kind: PersistentVolume
+metadata: {name: a}
+spec:
+  storageClassName: disks
+  accessModes: [ReadWriteOnce]
+  capacity: {storage: 1Gi}
+  persistentVolumeReclaimPolicy: Delete
+  csi: {driver: absent.example.com, volumeHandle: a}";
+    assert_transcript(
+        &mut cluster_with(&[volume, CLAIM].concat()),
+        "$ delete pvc data -o name
+        persistentvolumeclaim/data
+        $ sleep 20
+        $ get pv a -o jsonpath={.status.phase}
+        Released",
+    );
+}
