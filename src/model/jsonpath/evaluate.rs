@@ -8,6 +8,9 @@ use serde_json::Value;
 use super::{Part, Slice, Step};
 use crate::patch::go_print;
 
+/// A podlab limit, above the depth to which API objects nest lists.
+const OPEN_RANGES_MAX: usize = 8;
+
 type ErrorMessage = String;
 type Values<'v> = Vec<Cow<'v, Value>>;
 
@@ -22,7 +25,25 @@ enum Control {
 
 /// Returns the values of each part.
 pub(super) fn template(parts: &[Part], object: &Value) -> Result<Vec<Vec<Value>>, ErrorMessage> {
+    check_ranges(parts)?;
     Ok(eval_block(parts, object, 0)?.0)
+}
+
+/// What follows a range without `{end}` is evaluated inside it and again after it, so each doubles the work.
+fn check_ranges(parts: &[Part]) -> Result<(), ErrorMessage> {
+    let mut open = 0_usize;
+    for part in parts {
+        let Part::Action(steps) = part else { continue };
+        match steps.iter().rfind(|step| matches!(step, Step::Identifier(_))) {
+            Some(Step::Identifier(word)) if word == "range" => open += 1,
+            Some(_) => open = open.saturating_sub(1),
+            None => {}
+        }
+        if open > OPEN_RANGES_MAX {
+            return Err(format!("podlab: more than {OPEN_RANGES_MAX} ranges are open; close each with {{end}}"));
+        }
+    }
+    Ok(())
 }
 
 /// Evaluates `parts` up to the `{end}` that closes the block, and also returns the index of that `{end}`.

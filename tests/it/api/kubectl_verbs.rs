@@ -90,3 +90,10 @@ spec: {podSelector: {}, ingress: [{ports: [{port: 80, endPort: 90}]}]}",
     let output = kubectl(&mut cluster, "describe netpol range");
     assert!(output.contains("To Port Range: 80-90/TCP\n"), "{output}");
 }
+
+#[test]
+fn many_open_ranges_are_refused() {
+    let line = format!("get cm -o 'jsonpath={}'", "{range .items[*]}".repeat(100));
+    let output = kubectl(&mut cluster_with(CONFIG_MAPS), &line);
+    assert!(output.contains("more than 8 ranges are open"), "{output}");
+}
