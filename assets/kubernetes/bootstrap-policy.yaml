@@ -545,6 +545,7 @@ driver:
 - name: podlab-disk
   rules:
   - {apiGroups: [""], resources: [nodes, pods], verbs: [get, list, watch]}
+  - {apiGroups: [""], resources: [persistentvolumes, persistentvolumeclaims/status], verbs: [update]}
 driverBindings:
 - name: podlab-disk
   subjects: [{kind: ServiceAccount, name: podlab-disk, namespace: kube-system}]

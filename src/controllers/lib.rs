@@ -44,6 +44,7 @@ pub mod ttl;
 pub mod ttl_after_finished;
 pub mod validating_admission_policy_status;
 pub mod volume_binder;
+pub mod volume_expand;
 pub mod volume_protection;
 
 use std::sync::Arc;
@@ -88,5 +89,6 @@ pub fn all(options: &Options) -> Vec<Box<dyn Controller>> {
         Box::new(volume_protection::VolumeProtection),
         Box::new(resource_quota::ResourceQuotaController),
         Box::new(root_ca::RootCaPublisher::new(Arc::clone(&options.root_ca))),
+        Box::new(volume_expand::ExpandController),
     ]
 }

@@ -14,6 +14,7 @@
 pub mod age;
 pub mod api_types;
 pub mod cel;
+pub mod claim;
 pub mod conversion;
 pub mod cron;
 pub mod custom_kind;

@@ -7,7 +7,7 @@
 //! **Invariants.** Data on the [`Disks`] outlives containers, Pods and nodes. A disk with a single-node access mode is attached
 //! to at most one node at a time.
 //!
-//! **Not modelled.** Block volumes, snapshots, file system expansion, iSCSI and fibre channel, slow or failing file servers.
+//! **Not modelled.** Block volumes, snapshots, growth of a mounted file system, iSCSI and fibre channel, slow or failing file servers.
 //!
 //! Reading order: [`disks`], [`backend`], [`plugin`], [`driver`], [`provisioner`], [`provisioning`], [`attach_detach`].
 
@@ -18,6 +18,7 @@ pub mod driver;
 pub mod plugin;
 pub mod provisioner;
 pub mod provisioning;
+mod resizing;
 
 pub use backend::VolumeBackend;
 pub use disks::Disks;

@@ -16,7 +16,7 @@ use podlab_model::core::{
 use podlab_model::storage::StorageClass;
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 
-use super::driver;
+use super::{driver, resizing};
 
 /// Source: `pkg/controller/volume/persistentvolume/volume_helpers.go` and the external provisioner.
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
@@ -55,7 +55,9 @@ impl Controller for Provisioning {
 
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         match key.kind {
-            Kind::PersistentVolumeClaim => provision(key, caches, recorder, ctx),
+            Kind::PersistentVolumeClaim => {
+                resizing::resize(key, caches, recorder, ctx).unwrap_or_else(|| provision(key, caches, recorder, ctx))
+            }
             _ => delete_released(key, caches, ctx),
         }
     }
@@ -70,6 +72,9 @@ impl Controller for Provisioning {
     ) -> Verdict {
         match outcome {
             Ok(response) => {
+                if let Some(object) = response.object() {
+                    resizing::on_written(object, recorder, ctx);
+                }
                 if call.request.verb == Verb::Create
                     && let Some(Object::PersistentVolume(volume)) = response.object()
                     && let Some(claim) = volume.spec.as_ref().and_then(|spec| spec.claim_ref.clone())

@@ -29,3 +29,26 @@ spec:
         Released",
     );
 }
+
+#[test]
+fn a_claim_grows_if_its_class_allows_it() {
+    let class = "apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: disks}
+provisioner: podlab.dev/disk
+allowVolumeExpansion: true";
+    let mut cluster = cluster_with(&[class, CLAIM].concat());
+    assert_transcript(
+        &mut cluster,
+        r#"$ patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"3Gi"}}}}'
+        persistentvolumeclaim/data patched
+        $ sleep 10
+        $ get pvc,pv -o jsonpath={..capacity.storage}{..conditions}
+        3Gi 3Gi"#,
+    );
+    let events = crate::ha::kubectl(&mut cluster, "events --for pvc/data");
+    assert!(
+        ["ExternalExpanding", "Resizing", "VolumeResizeSuccessful"].iter().all(|it| events.contains(it)),
+        "{events}"
+    );
+}
