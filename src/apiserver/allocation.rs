@@ -3,22 +3,23 @@
 //!
 //! Source: `pkg/registry/core/service/ipallocator`, `portallocator`, `pkg/registry/core/service/storage/alloc.go`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
-use podlab_engine::{CauseId, Stream};
+use podlab_engine::{CauseId, SimTime, Stream};
 use podlab_etcd::{Compare, Condition, Key, KeyRange, Op, Revision, Store};
 use podlab_model::core::{Service, ServiceSpec};
-use podlab_model::{Kind, Meta, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey};
 
 use super::field_errors::Errors;
 use super::registry::ServiceSpecExt;
+use super::service_addresses;
 use super::storage_key;
 use super::stored::{Record, Stored};
 
 /// `--service-cluster-ip-range=10.96.0.0/12`.
-const NETWORK: Ipv4Addr = Ipv4Addr::new(10, 96, 0, 0);
-const PREFIX_LENGTH: u32 = 12;
+pub(super) const NETWORK: Ipv4Addr = Ipv4Addr::new(10, 96, 0, 0);
+pub(super) const PREFIX_LENGTH: u32 = 12;
 const ADDRESS_COUNT: u64 = 1 << (32 - PREFIX_LENGTH);
 /// The lower addresses are reserved for static assignment: min(max(16, size/16), 256).
 const STATIC_BAND: u64 = 256;
@@ -33,6 +34,8 @@ const RANDOM_ATTEMPTS: usize = 64;
 #[derive(Clone, Debug, Default)]
 pub(super) struct AllocationChanges {
     allocated: Vec<Key>,
+    /// Written under their keys, in place of a bare allocation record.
+    objects: BTreeMap<Key, Object>,
     released: Vec<Key>,
 }
 
@@ -48,8 +51,11 @@ impl AllocationChanges {
     }
 
     pub(super) fn ops(&self, holder: &ObjectKey, cause: CauseId) -> impl Iterator<Item = Op<Stored>> {
-        let value = Stored::new(Record::Allocation(holder.clone()), cause);
-        let put = move |key: &Key| Op::Put { key: key.clone(), value: value.clone(), lease: None };
+        let put = move |key: &Key| {
+            let record =
+                self.objects.get(key).cloned().map_or_else(|| Record::Allocation(holder.clone()), Record::Object);
+            Op::Put { key: key.clone(), value: Stored::new(record, cause), lease: None }
+        };
         let delete = |key: &Key| Op::Delete(KeyRange::Key(key.clone()));
         self.allocated.iter().map(put).chain(self.released.iter().map(delete))
     }
@@ -64,6 +70,7 @@ pub(super) fn allocate(
     old: Option<&Service>,
     store: &Store<Stored>,
     random: &mut Stream,
+    now: SimTime,
 ) -> Result<AllocationChanges, Box<super::Status>> {
     let before = old.map(allocated_keys).unwrap_or_default();
     let mut errors = Errors::default();
@@ -81,8 +88,19 @@ pub(super) fn allocate(
         return Err(Box::new(errors.into_status(Kind::Service, &name)));
     }
     let after = allocated_keys(service);
+    let mut allocated = &after - &before;
+    let address = service.spec.as_ref().and_then(|spec| spec.cluster_ip.as_deref());
+    let new_address = address.filter(|address| allocated.contains(&storage_key::cluster_ip(address)));
+    let objects: BTreeMap<Key, Object> = new_address
+        .into_iter()
+        .flat_map(|address| service_addresses::objects(service, address, now))
+        .map(|object| (storage_key::for_object(object.kind(), "", object.name()), object))
+        .filter(|(key, _)| store.get(key).is_none())
+        .collect();
+    allocated.extend(objects.keys().cloned());
     Ok(AllocationChanges {
-        allocated: after.difference(&before).cloned().collect(),
+        allocated: allocated.into_iter().collect(),
+        objects,
         released: before.difference(&after).cloned().collect(),
     })
 }

@@ -36,6 +36,7 @@ pub mod response;
 mod selectable_fields;
 mod selection;
 pub mod server;
+mod service_addresses;
 pub mod standalone;
 pub mod status;
 pub mod storage_key;

@@ -18,7 +18,7 @@ pub struct Stored(Arc<Inner>);
 #[derive(Clone, Debug, PartialEq)]
 pub enum Record {
     Object(Object),
-    /// An allocated cluster IP or node port, with the Service that holds it.
+    /// An allocated node port, with the Service that holds it.
     Allocation(ObjectKey),
     /// The most recently deleted object. An etcd delete has no value to carry its cause, so podlab writes this record in the
     /// same transaction.
@@ -74,7 +74,7 @@ impl Stored {
         &self.0.ownership
     }
 
-    /// The Service that holds an address or a port; `None` for everything else.
+    /// The Service that holds a node port; `None` for everything else.
     #[must_use]
     pub fn holder(&self) -> Option<&ObjectKey> {
         match &self.0.content {

@@ -122,9 +122,20 @@ fn validate_ip_block(block: &IPBlock, field: &str, errors: &mut Errors) {
 impl Strategy for IPAddress {
     has_generation!();
 
+    fn validate_name(name: &str) -> Vec<String> {
+        match name.parse::<std::net::IpAddr>() {
+            Ok(address) if address.to_string() != name => vec![format!("must be in canonical form (\"{address}\")")],
+            _ => names::ip(name),
+        }
+    }
+
+    fn validate_update(&self, old: &Self, errors: &mut Errors) {
+        if self.spec != old.spec {
+            errors.invalid("spec.parentRef", serde_json::json!(self.spec.parent_ref), "field is immutable");
+        }
+    }
+
     fn validate(&self, errors: &mut Errors) {
-        let name = self.metadata.name.as_deref().unwrap_or_default();
-        errors.all_invalid("metadata.name", name, names::ip(name));
         let parent = &self.spec.parent_ref;
         for (name, text) in [("resource", &parent.resource), ("name", &parent.name)] {
             if text.is_empty() {

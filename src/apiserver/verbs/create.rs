@@ -75,7 +75,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
         Arc::make_mut(pod).spec = ctx.interner.intern_stored_spec(pod);
     }
     let allocations = match object {
-        Object::Service(service) => allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random)?,
+        Object::Service(service) => allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random, ctx.now)?,
         _ => AllocationChanges::default(),
     };
     let charges = resource_quota::charges(object, None, &ctx.admission_ctx())

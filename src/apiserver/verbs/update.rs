@@ -178,7 +178,7 @@ pub(super) fn store(
     let allocations = match (&mut object, old) {
         (Object::Service(service), Object::Service(old)) => {
             // Upstream allocates before it computes warnings, so a failed allocation has none.
-            allocation::allocate(Arc::make_mut(service), Some(old), ctx.store, ctx.random)
+            allocation::allocate(Arc::make_mut(service), Some(old), ctx.store, ctx.random, ctx.now)
                 .inspect_err(|_| ctx.warnings.clear())?
         }
         _ => AllocationChanges::default(),

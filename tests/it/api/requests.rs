@@ -147,3 +147,23 @@ fn a_pod_that_has_ended_keeps_the_time_of_its_first_deletion() {
     assert_eq!(delete(&mut server, "a"), first);
     assert_eq!(delete(&mut server, "b"), json!([0, podlab::model::time::time(server.now())]));
 }
+
+#[test]
+fn cluster_ips_and_their_range_are_objects() {
+    let mut server = Standalone::new(SimTime::ZERO);
+    assert_eq!(
+        send(&mut server, request(Verb::Get, Kind::ServiceCIDR, "kubernetes"))["spec"]["cidrs"],
+        json!(["10.96.0.0/12"])
+    );
+    create(&mut server, Kind::Service, "metadata: {name: web}\nspec: {clusterIP: 10.96.0.7, ports: [{port: 80}]}");
+    assert_eq!(send(&mut server, request(Verb::Get, Kind::IPAddress, "10.96.0.7"))["spec"]["parentRef"]["name"], "web");
+    send(&mut server, request(Verb::Delete, Kind::Service, "web"));
+    for name in ["fe80::1", "fe80::0:2", "web"] {
+        create(
+            &mut server,
+            Kind::IPAddress,
+            &format!("metadata: {{name: '{name}'}}\nspec: {{parentRef: {{resource: a, name: a}}}}"),
+        );
+    }
+    assert_eq!(send(&mut server, request(Verb::List, Kind::IPAddress, "")), json!(["10.96.0.1", "fe80::1"]));
+}

@@ -1,0 +1,61 @@
+//! The IPAddress of a cluster IP, and the ServiceCIDR `kubernetes` of the range.
+//!
+//! Source: `pkg/registry/core/service/ipallocator`, `pkg/controlplane/controller/defaultservicecidr`. **Simplified:** both
+//! are written in the transaction of a Service, the range with that of the Service `kubernetes`.
+
+use podlab_engine::{Seed, SimTime};
+use podlab_model::core::Service;
+use podlab_model::metav1::{Condition, ObjectMeta};
+use podlab_model::networking::{
+    IPAddress, IPAddressSpec, ParentReference, ServiceCIDR, ServiceCIDRSpec, ServiceCIDRStatus,
+};
+use podlab_model::{Meta, Object, time};
+
+use super::allocation::{NETWORK, PREFIX_LENGTH};
+use super::registry;
+
+const DEFAULT_RANGE: &str = "kubernetes";
+const LABELS: [(&str, &str); 2] =
+    [("ipaddress.kubernetes.io/ip-family", "IPv4"), ("ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io")];
+
+/// The objects that record that `service` has been given `address`.
+pub(super) fn objects(service: &Service, address: &str, now: SimTime) -> Vec<Object> {
+    let (namespace, name) = (service.metadata.namespace(), service.metadata.name());
+    // Derived, so that a repeated attempt gives the same UIDs.
+    let mut random = Seed(service.metadata.revision()).stream(service.metadata.uid());
+    let mut named = |name: &str| {
+        let mut metadata = ObjectMeta { name: Some(name.into()), ..ObjectMeta::default() };
+        registry::fill_for_create(&mut metadata, now, &mut random);
+        metadata
+    };
+    let labels = Some(LABELS.map(|(key, value)| (key.to_owned(), value.to_owned())).into());
+    let parent_ref = ParentReference {
+        group: None,
+        resource: "services".into(),
+        namespace: Some(namespace.into()),
+        name: name.into(),
+    };
+    let mut objects = vec![
+        IPAddress { metadata: ObjectMeta { labels, ..named(address) }, spec: IPAddressSpec { parent_ref } }.into(),
+    ];
+    if (namespace, name) == ("default", "kubernetes") {
+        objects.push(default_range(named(DEFAULT_RANGE), now).into());
+    }
+    objects
+}
+
+fn default_range(metadata: ObjectMeta, now: SimTime) -> ServiceCIDR {
+    let ready = Condition {
+        type_: "Ready".into(),
+        status: "True".into(),
+        reason: String::new(),
+        message: "Kubernetes default Service CIDR is ready".into(),
+        last_transition_time: time::time(now),
+        observed_generation: None,
+    };
+    ServiceCIDR {
+        metadata,
+        spec: Some(ServiceCIDRSpec { cidrs: Some(vec![format!("{NETWORK}/{PREFIX_LENGTH}")]) }),
+        status: Some(ServiceCIDRStatus { conditions: Some(vec![ready]) }),
+    }
+}
