@@ -10,16 +10,17 @@ use tokio::time::timeout;
 
 use podlab_apiserver::authorization::Attributes;
 use podlab_apiserver::{Body as ApiBody, Credentials, Payload, Reason, Request, Status, Subresource, User, Verb};
-use podlab_model::Kind;
-use podlab_session::{CallAnswer, Session};
+use podlab_model::{Kind, Object};
+use podlab_session::{CallAnswer, ExternalMessage, Session};
 
 use super::accept::{Accept, Encoding};
+use super::authority::Authority;
 use super::path::{self, ResourcePath};
 use super::query::Query;
 use super::rendering::{IncludeObjectPolicy, Rendering};
 use super::reply::{self, ResponseOptions};
 use super::session_channel::{Call, SessionSender};
-use super::{body, component_status, documents, health, node_proxy, proxy, upgrade, users};
+use super::{body, component_status, documents, health, node_proxy, proxy, signer, upgrade, users};
 
 /// Source: `--request-timeout`, 60 s.
 const BODY_TIMEOUT: Duration = Duration::from_secs(60);
@@ -29,6 +30,7 @@ pub struct ServerState {
     pub sender: SessionSender,
     /// The administrator's token.
     pub token: String,
+    pub authority: Arc<Authority>,
 }
 
 /// The user of the client certificate of a connection.
@@ -161,8 +163,16 @@ impl ResourceRequest<'_> {
             Ok(api_request) => api_request,
             Err(rejection) => return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await),
         };
-        let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
-        respond(call, response_options).await
+        let may_approve = subresource == Subresource::Approval && verb != Verb::Get && !api_request.options.dry_run;
+        let mut call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
+        let first_reply = call.next().await.ok_or_else(session_gone)?;
+        if may_approve
+            && let CallAnswer::Outcome(Ok(response)) = &first_reply.response
+            && let Some(Object::CertificateSigningRequest(request)) = response.object()
+        {
+            signer::sign_if_approved(request, &self.state.authority, &self.state.sender).await;
+        }
+        respond(first_reply, call, response_options)
     }
 
     /// For a malformed request, an authentication or authorization failure takes precedence over `rejection`.
@@ -281,9 +291,12 @@ impl ResourceRequest<'_> {
     }
 }
 
-/// Waits for the first reply; any further ones are streamed.
-async fn respond(mut call: Call, response_options: ResponseOptions) -> Result<Response<Body>, Box<Status>> {
-    let first_reply = call.next().await.ok_or_else(session_gone)?;
+/// Replies after the first are streamed.
+fn respond(
+    first_reply: ExternalMessage,
+    call: Call,
+    response_options: ResponseOptions,
+) -> Result<Response<Body>, Box<Status>> {
     match first_reply.response {
         CallAnswer::Outcome(Err(rejection)) if rejection.is(Reason::NoConnection) => Err(unavailable(&rejection)),
         CallAnswer::Outcome(Ok(response)) => match response.payload {

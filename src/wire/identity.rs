@@ -13,6 +13,8 @@ use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::rustls::server::WebPkiClientVerifier;
 use tokio_rustls::rustls::{RootCertStore, ServerConfig};
 
+use super::authority::Authority;
+
 /// The user that the kubeconfig names. Source: kubeadm's `admin.conf`.
 pub const ADMIN: &str = "kubernetes-admin";
 /// Its groups. Source: kubeadm puts it into `kubeadm:cluster-admins`; `system:masters` is what `super-admin.conf` has, and
@@ -30,6 +32,7 @@ pub struct Identity {
     /// The administrator's token.
     pub token: String,
     pub tls: Arc<ServerConfig>,
+    pub authority: Arc<Authority>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -60,6 +63,7 @@ impl Identity {
             client_key: client_key.serialize_pem(),
             token: random_token()?,
             tls,
+            authority: Arc::new(Authority(ca)),
         })
     }
 }

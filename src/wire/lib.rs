@@ -12,6 +12,7 @@
 //! [`documents`], [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
 
 pub mod accept;
+pub mod authority;
 pub mod bare;
 pub mod body;
 pub mod component_status;
@@ -40,6 +41,7 @@ pub mod server;
 pub mod serving;
 pub mod session_channel;
 pub mod site;
+pub mod signer;
 pub mod spdy;
 pub mod upgrade;
 pub mod users;

@@ -54,7 +54,8 @@ impl Server {
             .build()?;
         let listener = runtime.block_on(TcpListener::bind(address))?;
         let address = listener.local_addr()?;
-        let state = Arc::new(ServerState { sender, token: identity.token.clone() });
+        let state =
+            Arc::new(ServerState { sender, token: identity.token.clone(), authority: Arc::clone(&identity.authority) });
         let acceptor = TlsAcceptor::from(Arc::clone(&identity.tls));
         runtime.spawn(accept(listener, acceptor, state));
         Ok(Self { address, _runtime: runtime })

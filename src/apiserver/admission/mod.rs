@@ -1,10 +1,11 @@
 //! The admission chain. Mutating plug-ins run after authorisation and before validation. Validating plug-ins run afterwards,
 //! with ResourceQuota last because it charges for what it admits.
 //!
-//! Source of the order: `pkg/kubeapiserver/options/plugins.go`. Not modelled: the certificate
-//! plug-ins.
+//! Source of the order: `pkg/kubeapiserver/options/plugins.go`. Not modelled: CertificateSigning and
+//! CertificateSubjectRestriction.
 
 mod attributes;
+mod certificate_approval;
 mod default_ingress_class;
 mod default_storage_class;
 mod default_toleration_seconds;
@@ -41,6 +42,7 @@ use attributes::Attributes;
 use policy::mutating::Round;
 use webhook::calls::Calls;
 
+pub(super) use certificate_approval::validate_approval;
 pub(super) use pod_topology_labels::copy_topology_labels;
 pub(super) use service_account::is_default_missing;
 

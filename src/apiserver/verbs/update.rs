@@ -111,6 +111,7 @@ fn admit_and_store(
                 return Err(ctx.not_found());
             };
             let object = registry::certificate_signing_request::update_approval(sent, before, ctx.now)?.into();
+            admission::validate_approval(before, &ctx.admission_ctx())?;
             store(ctx, entry, old, object, Change { ownership, ..Change::new("decide") })
         }
         Subresource::EphemeralContainers => {

@@ -9,6 +9,7 @@
 )]
 
 mod bad_requests;
+mod certificates;
 mod commands;
 mod formats;
 mod helm;
