@@ -23,6 +23,7 @@ mod custom_resources;
 mod decode;
 mod deprecation;
 pub mod effect;
+pub mod endpoints;
 mod field_errors;
 mod field_path;
 mod go_json;

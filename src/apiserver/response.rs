@@ -10,6 +10,7 @@ use podlab_model::authentication::TokenRequest;
 use podlab_model::metav1::Time;
 use podlab_model::{Object, ObjectKey};
 
+use super::request::Verb;
 use super::status::Status;
 
 pub type Outcome = Result<Response, Box<Status>>;
@@ -151,6 +152,15 @@ impl From<Payload> for Response {
 }
 
 impl Response {
+    #[must_use]
+    pub fn http_status(&self, verb: Verb) -> u16 {
+        match &self.payload {
+            Payload::Status(status) => status.code,
+            _ if verb == Verb::Create || self.is_new => 201,
+            _ => 200,
+        }
+    }
+
     #[must_use]
     pub fn object(&self) -> Option<&Object> {
         match &self.payload {

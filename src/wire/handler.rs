@@ -5,19 +5,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, to_bytes};
-use axum::http::{HeaderMap, Method, Request as HttpRequest, Response};
+use axum::http::{HeaderMap, Request as HttpRequest, Response};
 use tokio::time::timeout;
 
 use podlab_apiserver::authorization::Attributes;
-use podlab_apiserver::{Body as ApiBody, Credentials, Payload, Reason, Request, Status, Subresource, User, Verb};
+use podlab_apiserver::endpoints::route::Route;
+use podlab_apiserver::{Credentials, Payload, Reason, Request, Status, Subresource, User, Verb};
 use podlab_model::{Kind, Object};
 use podlab_session::{CallAnswer, ExternalMessage, Session};
 
 use super::accept::{Accept, Encoding};
 use super::authority::Authority;
-use super::path::{self, ResourcePath};
+use super::path;
 use super::query::Query;
-use super::rendering::{IncludeObjectPolicy, Rendering};
 use super::reply::{self, ResponseOptions};
 use super::session_channel::{Call, SessionSender};
 use super::{body, component_status, documents, health, node_proxy, proxy, signer, upgrade, users};
@@ -52,7 +52,8 @@ async fn route(state: &ServerState, request: HttpRequest<Body>) -> Result<Respon
         let verb = request.method().as_str().to_ascii_lowercase();
         return nonresource(state, credentials, (&verb, &path), &query, request.headers()).await;
     };
-    let resource_request = ResourceRequest { state, credentials, target, query };
+    let user_agent = header_value(request.headers(), "user-agent").to_owned();
+    let resource_request = ResourceRequest { state, route: Route { credentials, target, query, user_agent } };
     resource_request.handle(request).await
 }
 
@@ -101,32 +102,34 @@ async fn nonresource(
 
 struct ResourceRequest<'e> {
     state: &'e ServerState,
-    credentials: Credentials,
-    target: ResourcePath,
-    query: Query,
+    route: Route,
 }
 
 impl ResourceRequest<'_> {
     async fn handle(self, request: HttpRequest<Body>) -> Result<Response<Body>, Box<Status>> {
-        if component_status::matches_path(&self.target) {
+        if component_status::matches_path(&self.route.target) {
             let accept = Accept::parse(header_value(request.headers(), "accept"));
             let (sender, method) = (&self.state.sender, request.method());
-            let response = component_status::handle(sender, self.credentials, &self.target, method, accept).await?;
+            let response =
+                component_status::handle(sender, self.route.credentials, &self.route.target, method, accept).await?;
             return response.ok_or_else(session_gone);
         }
-        if node_proxy::matches_path(&self.target) {
+        if node_proxy::matches_path(&self.route.target) {
             let (sender, method) = (&self.state.sender, request.method());
-            return node_proxy::handle(sender, self.credentials, &self.target, method).await?.ok_or_else(session_gone);
+            return node_proxy::handle(sender, self.route.credentials, &self.route.target, method)
+                .await?
+                .ok_or_else(session_gone);
         }
-        if proxy::matches_path(&self.target) {
+        if proxy::matches_path(&self.route.target) {
             let (parts, body) = request.into_parts();
             let bytes = to_bytes(body, body::BYTES_MAX).await.map_err(|_| too_large())?;
             let forwarded = proxy::forwarded_request(&parts.method, &parts.uri, &parts.headers, &bytes);
             let response =
-                proxy::handle(&self.state.sender, self.credentials, &self.target, &parts.uri, forwarded).await?;
+                proxy::handle(&self.state.sender, self.route.credentials, &self.route.target, &parts.uri, forwarded)
+                    .await?;
             return response.ok_or_else(session_gone);
         }
-        let target = self.target.clone();
+        let target = self.route.target.clone();
         let kind = self
             .state
             .sender
@@ -134,14 +137,15 @@ impl ResourceRequest<'_> {
             .await
             .ok_or_else(session_gone)?;
         let Some(kind) = kind else { return Ok(not_found()) };
-        let Some(subresource) = path::subresource(&self.target.subresource) else { return Ok(not_found()) };
-        let verb = self.verb(request.method())?;
-        let response_options = self.response_options(kind, verb, subresource, request.headers())?;
-        let agent = user_agent_name(header_value(request.headers(), "user-agent"));
+        let Some(subresource) = path::subresource(&self.route.target.subresource) else { return Ok(not_found()) };
+        let verb = self.route.verb(request.method().as_str())?;
+        let (accept, rendering) = self.route.negotiate(kind, subresource, header_value(request.headers(), "accept"))?;
+        let response_options =
+            ResponseOptions { accept, rendering, accepts_gzip: accepts_gzip(request.headers()), verb };
         let content_type = header_value(request.headers(), "content-type").to_owned();
         if subresource.is_upgraded() || subresource == Subresource::Log && upgrade::is_websocket(request.headers()) {
             let parts = request.into_parts().0;
-            let mut api_request = match self.build_request(kind, verb, subresource, &agent, &content_type, b"") {
+            let mut api_request = match self.route.build_request(kind, verb, subresource, &content_type, b"") {
                 Ok(api_request) => api_request,
                 Err(rejection) => return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await),
             };
@@ -149,7 +153,7 @@ impl ResourceRequest<'_> {
             api_request.options.dry_run |= !upgrade::is_websocket(&parts.headers);
             let body = api_request.body.clone();
             let call = self.state.sender.call(api_request).await.ok_or_else(session_gone)?;
-            let ports = self.query.all("ports").flat_map(|ports| ports.split(','));
+            let ports = self.route.query.all("ports").flat_map(|ports| ports.split(','));
             let ports = ports.filter_map(|port| port.parse().ok()).collect();
             return upgrade::handle(parts, call, &body, ports).await;
         }
@@ -158,7 +162,7 @@ impl ResourceRequest<'_> {
             Err(_) => Err(too_slow()),
         };
         let api_request =
-            bytes.and_then(|bytes| self.build_request(kind, verb, subresource, &agent, &content_type, &bytes));
+            bytes.and_then(|bytes| self.route.build_request(kind, verb, subresource, &content_type, &bytes));
         let api_request = match api_request {
             Ok(api_request) => api_request,
             Err(rejection) => return Err(self.prefer_auth_error(kind, verb, subresource, rejection).await),
@@ -183,7 +187,7 @@ impl ResourceRequest<'_> {
         subresource: Subresource,
         rejection: Box<Status>,
     ) -> Box<Status> {
-        let (credentials, target) = (self.credentials.clone(), self.target.clone());
+        let (credentials, target) = (self.route.credentials.clone(), self.route.target.clone());
         let read_session = move |session: &Session| {
             let user = &credentials.user;
             let request = Request::new(user, &"".into(), verb, kind, target.namespace.as_str());
@@ -193,100 +197,6 @@ impl ResourceRequest<'_> {
         match self.state.sender.read(read_session).await {
             Some(Some(Err(first))) => first,
             _ => rejection,
-        }
-    }
-
-    fn verb(&self, method: &Method) -> Result<Verb, Box<Status>> {
-        let is_collection = self.target.name.is_empty();
-        Ok(match *method {
-            // Streams are requested with GET over a WebSocket, and with POST otherwise.
-            _ if self.target.subresource == "log" => Verb::Get,
-            Method::GET | Method::HEAD if self.target.is_watch || (is_collection && self.query.is_true("watch")) => {
-                Verb::Watch
-            }
-            Method::GET | Method::HEAD if is_collection => Verb::List,
-            Method::GET | Method::HEAD => Verb::Get,
-            Method::POST => Verb::Create,
-            Method::PUT => Verb::Update,
-            Method::PATCH => Verb::Patch,
-            Method::DELETE if is_collection => Verb::DeleteCollection,
-            Method::DELETE => Verb::Delete,
-            _ => {
-                let message = "the server does not allow this method on the requested resource";
-                return Err(Box::new(Status::new(405, Reason::MethodNotAllowed, message)));
-            }
-        })
-    }
-
-    fn response_options(
-        &self,
-        kind: Kind,
-        verb: Verb,
-        subresource: Subresource,
-        headers: &HeaderMap,
-    ) -> Result<ResponseOptions, Box<Status>> {
-        let has_table =
-            kind.is_stored() && matches!(subresource, Subresource::None | Subresource::Status | Subresource::Scale);
-        let header = header_value(headers, "accept");
-        let mut accept = if has_table { Accept::parse(header) } else { Accept::parse_without_tables(header)? };
-        if accept.encoding == Encoding::Json {
-            accept.encoding = Encoding::json(&self.query, header_value(headers, "user-agent"));
-        }
-        let include = IncludeObjectPolicy::parse(self.query.get("includeObject"));
-        let info = kind.info();
-        let is_requested =
-            |(group, version): &(&str, &str)| *group == self.target.group && *version == self.target.version;
-        let version = info.served().find(is_requested).unwrap_or((info.group, info.version));
-        let rendering =
-            Rendering { kind, version, representation: accept.representation, include, without_headers: false };
-        Ok(ResponseOptions { accept, rendering, accepts_gzip: accepts_gzip(headers), verb })
-    }
-
-    fn build_request(
-        &self,
-        kind: Kind,
-        verb: Verb,
-        subresource: Subresource,
-        agent: &str,
-        content_type: &str,
-        bytes: &[u8],
-    ) -> Result<Request, Box<Status>> {
-        let mut options = self.query.options(verb)?;
-        let mut body = body::read(verb, subresource, &self.query, content_type, bytes, &mut options)?;
-        if matches!(verb, Verb::Delete | Verb::DeleteCollection) {
-            options.dry_run = body::is_dry_run(content_type, bytes).unwrap_or(options.dry_run);
-        }
-        let mut name = self.target.name.clone();
-        if verb == Verb::Watch && !name.is_empty() {
-            let given = options.field_selector.as_deref().map(|given| format!(",{given}")).unwrap_or_default();
-            options.field_selector = Some(format!("metadata.name={name}{given}").into());
-            name.clear();
-        }
-        if let (Verb::Create, ApiBody::Manifest(value)) = (verb, &mut body) {
-            self.fill_namespace(kind, value);
-        }
-        Ok(Request {
-            user: Arc::clone(&self.credentials.user),
-            bearer: self.credentials.bearer.clone(),
-            impersonate: self.credentials.impersonate.clone(),
-            agent: agent.into(),
-            verb,
-            kind,
-            namespace: self.target.namespace.as_str().into(),
-            name: name.into(),
-            subresource,
-            body,
-            options,
-        })
-    }
-
-    /// Defaults `metadata.namespace` to the namespace in the URL.
-    fn fill_namespace(&self, kind: Kind, value: &mut serde_json::Value) {
-        if !kind.is_namespaced() {
-            return;
-        }
-        if let Some(meta) = value.get_mut("metadata").and_then(serde_json::Value::as_object_mut) {
-            meta.entry("namespace").or_insert_with(|| self.target.namespace.as_str().into());
         }
     }
 }
@@ -316,14 +226,6 @@ fn header_value<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
 
 fn accepts_gzip(headers: &HeaderMap) -> bool {
     header_value(headers, "accept-encoding").split(',').any(|one| one.trim().starts_with("gzip"))
-}
-
-/// The User-Agent up to the first `/`, as used for field managers. Source: `apiserver/pkg/endpoints/handlers/create.go`,
-/// `prefixFromUserAgent`.
-fn user_agent_name(header: &str) -> String {
-    let name: String =
-        header.split('/').next().unwrap_or_default().chars().filter(|c| !c.is_control()).take(128).collect();
-    if name.is_empty() { "unknown".to_owned() } else { name }
 }
 
 fn not_found() -> Response<Body> {

@@ -11,12 +11,9 @@
 //! [`rendering`], [`reply`], [`upgrade`], [`remote_command`], [`port_forward`], [`framing`], [`spdy`], [`http1`],
 //! [`documents`], [`health`], [`component_status`], [`proxy`], [`node_proxy`], [`serving`].
 
-pub mod accept;
 pub mod authority;
 pub mod bare;
-pub mod body;
 pub mod component_status;
-pub mod discovery;
 pub mod documents;
 pub mod framing;
 pub mod handler;
@@ -29,13 +26,9 @@ pub mod links;
 pub mod log_socket;
 pub mod node_proxy;
 pub mod openapi;
-pub mod path;
 pub mod port_forward;
-pub mod protobuf;
 pub mod proxy;
-pub mod query;
 pub mod remote_command;
-pub mod rendering;
 pub mod reply;
 pub mod server;
 pub mod serving;
@@ -45,6 +38,8 @@ pub mod signer;
 pub mod spdy;
 pub mod upgrade;
 pub mod users;
+
+pub use podlab_apiserver::endpoints::{accept, body, discovery, path, protobuf, query, rendering};
 
 #[deprecated(note = "renamed to `session_channel`")]
 pub mod gate {

@@ -10,7 +10,7 @@ use flate2::write::GzEncoder;
 use futures_util::stream;
 use serde_json::Value;
 
-use podlab_apiserver::{Outcome, Payload, Status, Verb};
+use podlab_apiserver::{Outcome, Status, Verb};
 use podlab_engine::SimTime;
 use podlab_model::ordered_json;
 use podlab_session::CallAnswer;
@@ -87,12 +87,7 @@ pub fn outcome(outcome: &Outcome, options: &ResponseOptions, at: SimTime) -> Res
         Ok(api_response) => api_response,
         Err(rejection) => return status(rejection, options.accept.encoding),
     };
-    let code = match (&api_response.payload, options.verb) {
-        (Payload::Status(status), _) => status.code,
-        (_, Verb::Create) => 201,
-        _ if api_response.is_new => 201,
-        _ => 200,
-    };
+    let code = api_response.http_status(options.verb);
     let value = options.rendering.payload(&api_response.payload, at);
     let mut response = document(code, &value, options.accept.encoding, options.accepts_gzip);
     add_warnings(&mut response, &api_response.warnings);

@@ -2,7 +2,7 @@
 //!
 //! Source: `apiserver/pkg/endpoints/request/requestinfo.go`.
 
-use podlab_apiserver::Subresource;
+use crate::Subresource;
 
 /// The components of a resource path.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

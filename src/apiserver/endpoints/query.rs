@@ -4,8 +4,8 @@
 
 use std::sync::Arc;
 
-use podlab_apiserver::request::VersionMatch;
-use podlab_apiserver::{
+use crate::request::VersionMatch;
+use crate::{
     DeleteOptions, Details, ExecOptions, FieldCause, FieldValidation, LogOptions, Options, Propagation, Reason, Status,
     Verb, WriteOptions,
 };

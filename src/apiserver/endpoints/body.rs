@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_apiserver::{
+use crate::{
     Body, DeleteOptions, ExecOptions, FieldValidation, Options, PatchType, Reason, Status, Subresource, Verb,
     WriteOptions,
 };

@@ -4,7 +4,7 @@
 
 use serde_json::{Map, Value, json};
 
-use podlab_apiserver::{List, Payload, Scale, WatchEvent, WatchEventKind};
+use crate::{List, Payload, Scale, WatchEvent, WatchEventKind};
 use podlab_engine::SimTime;
 use podlab_model::conversion::to_served;
 use podlab_model::{Kind, Object};

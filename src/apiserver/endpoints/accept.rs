@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 
-use podlab_apiserver::{Reason, Status};
+use crate::{Reason, Status};
 use podlab_model::{json_text, ordered_json, yaml};
 
 use super::query::Query;
