@@ -1,5 +1,7 @@
 //! StorageClasses. Source: `pkg/apis/storage/v1/defaults.go`, `pkg/apis/storage/validation/validation.go`.
 
+use serde_json::json;
+
 use crate::field_errors::Errors;
 use crate::field_path::Path;
 use podlab_model::names;
@@ -42,13 +44,13 @@ impl Strategy for StorageClass {
 
     fn validate_update(&self, old: &Self, errors: &mut Errors) {
         if self.parameters != old.parameters {
-            errors.forbidden("parameters", "updates to parameters are forbidden.");
+            errors.invalid("parameters", json!(self.parameters), "field is immutable");
         }
         if self.provisioner != old.provisioner {
-            errors.forbidden("provisioner", "updates to provisioner are forbidden.");
+            errors.invalid("provisioner", json!(self.provisioner), "field is immutable");
         }
         if self.reclaim_policy != old.reclaim_policy {
-            errors.forbidden("reclaimPolicy", "updates to reclaimPolicy are forbidden.");
+            errors.invalid("reclaimPolicy", json!(self.reclaim_policy), "field is immutable");
         }
         if self.volume_binding_mode != old.volume_binding_mode {
             errors.invalid(

@@ -1042,11 +1042,11 @@ provisioner: a/b
 #> create
 #= {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "managers": {"maker Update": {"f:provisioner": {}, "f:reclaimPolicy": {}, "f:volumeBindingMode": {}}}, "metadata": {"name": "sc"}, "provisioner": "a/b", "reclaimPolicy": "Delete", "volumeBindingMode": "Immediate"}
 #> merge {provisioner: a/c}
-#! provisioner: Forbidden: updates to provisioner are forbidden.
+#! provisioner: Invalid value: "a/c": field is immutable
 #> merge {parameters: {a: b}}
-#! parameters: Forbidden: updates to parameters are forbidden.
+#! parameters: Invalid value: {"a":"b"}: field is immutable
 #> merge {reclaimPolicy: Retain}
-#! reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.
+#! reclaimPolicy: Invalid value: "Retain": field is immutable
 #> merge {volumeBindingMode: WaitForFirstConsumer}
 #! volumeBindingMode: Invalid value: "WaitForFirstConsumer": field is immutable
 #> merge {allowVolumeExpansion: true}
@@ -1058,8 +1058,8 @@ provisioner: a/b
 #> merge {provisioner: "", reclaimPolicy: Foo}
 #! provisioner: Required value
 #! reclaimPolicy: Unsupported value: "Foo": supported values: "Delete", "Retain"
-#! provisioner: Forbidden: updates to provisioner are forbidden.
-#! reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.
+#! provisioner: Invalid value: "": field is immutable
+#! reclaimPolicy: Invalid value: "Foo": field is immutable
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
