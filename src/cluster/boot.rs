@@ -61,7 +61,7 @@ impl Cluster {
             nodes: Nodes::default(),
             networking: Networking::new(&spec, seed),
             monitoring: Monitoring::default(),
-            storage: Storage::new(),
+            storage: Storage::new(Key::new(signing_key(seed).as_bytes())),
             kubectl: Kubectl::new(),
             external: ExternalClients::default(),
             steps: 0,
@@ -298,6 +298,9 @@ fn new_scheduler(spec: &ClusterSpec) -> Scheduler {
     configured.unwrap_or_default()
 }
 
+/// What Pods trust. Simulated TLS compares only names, so its key was not kept.
+const ROOT_CA: &str = include_str!("../../assets/kubernetes/ca.crt");
+
 /// The ServiceAccount token signing key, shared by the API servers and controller managers.
 fn signing_key(seed: Seed) -> String {
     seed.stream("service account signing key").uuid()
@@ -306,6 +309,7 @@ fn signing_key(seed: Seed) -> String {
 fn new_manager(spec: &ClusterSpec, seed: Seed) -> ControllerManager {
     let worker_count: usize = spec.nodes.iter().map(|pool| pool.count as usize).sum();
     let mut options = podlab_controllers::Options::for_nodes(worker_count + spec.control_planes as usize);
+    options.root_ca = ROOT_CA.into();
     options.signing_key = Key::new(signing_key(seed).as_bytes());
     let mut controllers = podlab_controllers::all(&options);
     // Defined in the storage crate, but runs in kube-controller-manager as upstream does, sharing its Pod cache.

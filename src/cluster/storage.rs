@@ -1,5 +1,6 @@
 //! Persistent storage: the volumes that nodes mount, and their provisioner.
 
+use podlab_model::jwt::Key;
 use podlab_storage::{Provisioner, VolumeBackend};
 
 #[derive(Clone)]
@@ -9,7 +10,7 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    pub(crate) fn new() -> Self {
-        Self { provisioner: Provisioner::new(), volumes: VolumeBackend::default() }
+    pub(crate) fn new(signing_key: Key) -> Self {
+        Self { provisioner: Provisioner::new(), volumes: VolumeBackend::new(signing_key) }
     }
 }

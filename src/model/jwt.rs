@@ -18,6 +18,11 @@ pub const LEGACY_CLAIMS: [&str; 4] = [
     "kubernetes.io/serviceaccount/service-account.uid",
 ];
 
+/// Automounted tokens are requested with this lifetime, which is extended to a year so that old clients keep working.
+/// Source: `WarnOnlyBoundTokenExpirationSeconds`, `ExpirationExtensionSeconds`.
+pub const AUTOMOUNT_TTL_SECONDS: i64 = 3607;
+pub const EXTENDED_TTL_SECONDS: i64 = 365 * 24 * 3600;
+
 const SHA256_BLOCK_BYTES: usize = 64;
 
 /// An HMAC signing key.
@@ -46,8 +51,7 @@ impl Key {
         if signature != self.hmac(text.as_bytes()) {
             return None;
         }
-        let claims = URL_SAFE_NO_PAD.decode(text.split_once('.')?.1).ok()?;
-        serde_json::from_slice(&claims).ok()
+        unverified_claims(token)
     }
 
     /// RFC 2104.
@@ -58,6 +62,11 @@ impl Key {
         let inner = Sha256::new().chain_update(padded(0x36)).chain_update(text).finalize();
         Sha256::new().chain_update(padded(0x5c)).chain_update(inner).finalize().to_vec()
     }
+}
+
+#[must_use]
+pub fn unverified_claims(token: &str) -> Option<Value> {
+    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?).ok()
 }
 
 #[cfg(test)]

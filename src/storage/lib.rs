@@ -19,6 +19,7 @@ pub mod plugin;
 pub mod provisioner;
 pub mod provisioning;
 mod resizing;
+mod token_signer;
 
 pub use backend::VolumeBackend;
 pub use disks::Disks;

@@ -13,7 +13,7 @@ use podlab_engine::{SimDuration, SimTime, Stream};
 use podlab_etcd::Store;
 use podlab_model::authentication::{BoundObjectReference, TokenRequest, TokenRequestStatus};
 use podlab_model::core::Secret;
-use podlab_model::jwt::{Key, LEGACY_CLAIMS, LEGACY_ISSUER};
+use podlab_model::jwt::{AUTOMOUNT_TTL_SECONDS, EXTENDED_TTL_SECONDS, Key, LEGACY_CLAIMS, LEGACY_ISSUER};
 use podlab_model::{Kind, Meta, Object, Pod, Resource, time};
 
 use super::ISSUER;
@@ -23,10 +23,7 @@ use super::service_account::{groups_of, user_name};
 const TTL_SECONDS_MIN: i64 = 600;
 const DEFAULT_TTL_SECONDS: i64 = 3600;
 const TTL_SECONDS_MAX: i64 = 1 << 32;
-/// Automounted tokens are requested with this lifetime, which is extended to a year so that old clients keep working.
-/// Source: `WarnOnlyBoundTokenExpirationSeconds`, `ExpirationExtensionSeconds`.
-const AUTOMOUNT_TTL_SECONDS: i64 = 3607;
-const EXTENDED_TTL_SECONDS: i64 = 365 * 24 * 3600;
+
 const PRIVATE_CLAIM: &str = "kubernetes.io";
 const EXTRA_PREFIX: &str = "authentication.kubernetes.io/";
 
@@ -218,7 +215,13 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let namespace = text(&private["namespace"]);
     let name = text(&private["serviceaccount"]["name"]);
-    let uid = text(&private["serviceaccount"]["uid"]);
+    let uid = private["serviceaccount"]["uid"].as_str().map(str::to_owned).or_else(|| {
+        // A token from a node has no UID; it is of the account that existed when it was issued.
+        let account = find(Kind::ServiceAccount, &namespace, &name, store).ok()?;
+        let created = account.meta().creation_timestamp.as_ref()?.0.as_second();
+        (created <= claims["iat"].as_i64()?).then(|| account.meta().uid().to_owned())
+    });
+    let uid = uid.unwrap_or_default();
     let still_exists = |kind: Kind, name: &str, uid: &str| {
         let object = find(kind, &namespace, name, store).ok();
         object.is_some_and(|object| object.meta().uid() == uid)
