@@ -32,6 +32,7 @@ pub mod view;
 
 pub use actor::{Actor, ActorId, Role};
 pub use addon::Addon;
+pub use control_plane::discovery;
 pub use control_plane::node::ControlPlaneNode;
 pub use external::streams;
 pub use fault::{ComponentName, Fault, FaultError};

@@ -91,6 +91,7 @@ impl Cluster {
             }
             Role::Kubelet(node_index) => return self.call_kubelet(node_index, cause, incoming),
             Role::Kubectl(invocation) => return self.call_kubectl(invocation, incoming),
+            Role::External if self.control_plane.https_clients.includes(id) => return self.finish_https(id, incoming),
             Role::External => return self.deliver_external(id, incoming),
         }
         self.apply_effects(id);

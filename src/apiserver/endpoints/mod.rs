@@ -5,6 +5,7 @@
 pub mod accept;
 pub mod body;
 pub mod discovery;
+pub mod openid;
 pub mod path;
 pub mod protobuf;
 pub mod query;

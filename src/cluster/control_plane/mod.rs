@@ -1,12 +1,14 @@
 //! The control plane: its nodes, the load balancer in front of the API servers, and the open requests.
 //!
-//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `etcd_link`, `etcdctl`, `static_pods`, `webhooks`, `anonymous`.
+//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `etcd_link`, `etcdctl`, `static_pods`, `webhooks`, `discovery`,
+//! `https`.
 
-pub(crate) mod anonymous;
 pub(crate) mod balancer;
 pub(crate) mod bootstrap;
+pub mod discovery;
 pub(crate) mod etcd_link;
 pub(crate) mod etcdctl;
+pub(crate) mod https;
 pub(crate) mod node;
 pub(crate) mod static_pods;
 pub(crate) mod transport;
@@ -40,6 +42,7 @@ pub(crate) struct ControlPlane {
     pub(crate) api_services: ApiServices,
     /// Includes watches and streams.
     pub(crate) open_requests: BTreeMap<(ActorId, CallId), OpenRequest>,
+    pub(crate) https_clients: https::HttpsClients,
     effect_buffers: EffectBuffers,
     etcdctl_requests: EtcdctlRequests,
 }
@@ -60,6 +63,7 @@ impl ControlPlane {
             ),
             api_services: ApiServices::default(),
             open_requests: BTreeMap::new(),
+            https_clients: https::HttpsClients::default(),
             effect_buffers: EffectBuffers::default(),
             etcdctl_requests: EtcdctlRequests::default(),
         }

@@ -15,7 +15,6 @@ use podlab_network::load::Connection;
 use podlab_network::proxy::conntrack::TCP_TIMEOUT;
 use podlab_network::{Outcome, Route};
 
-use crate::control_plane::anonymous;
 use crate::index::{AddonIndex, ControlPlaneIndex, NodeIndex};
 use crate::networking::connection_path::{PathEnd, Sender};
 use crate::signal::Signal;
@@ -184,9 +183,10 @@ impl Cluster {
             PathEnd::ApiServer(server) => {
                 let target = Arc::clone(&self.control_plane[server].name);
                 let Some(delay) = self.transit_time(&path.routing_node, &target, 0) else { return };
-                let response =
-                    request.map_or(OutgoingResult::Connected, |request| anonymous::respond(&request, &target));
-                self.send_result(origin, response, delay * 2);
+                match request {
+                    Some(request) => self.serve_https(server, origin, &request, delay * 2, cause),
+                    None => self.send_result(origin, OutgoingResult::Connected, delay * 2),
+                }
             }
             PathEnd::Etcd(control_plane) => {
                 let target = Arc::clone(&self.control_plane[control_plane].name);

@@ -1,6 +1,7 @@
 //! Tests of API behaviour in a whole cluster, written as transcripts.
 
 mod custom_resources;
+mod in_cluster;
 mod kubectl_verbs;
 mod nodes;
 mod requests;

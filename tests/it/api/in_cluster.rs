@@ -1,0 +1,65 @@
+//! Programs in Pods as clients of the API.
+
+use podlab::cluster::Cluster;
+
+use super::{cluster_with, wait};
+use crate::ha::{kubectl, kubectl_with_stdin};
+
+const CLIENT: &str = "apiVersion: v1
+kind: Pod
+metadata: {name: client}
+spec: {containers: [{name: main, image: 'nginx:1.27'}]}";
+const FOLDER: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
+const TOKEN: &str = r#"-H "Authorization: Bearer $(cat token)""#;
+const CONFIG_MAPS: &str = "/api/v1/namespaces/default/configmaps";
+
+#[track_caller]
+fn assert_curl(cluster: &mut Cluster, options: &str, path: &str, wanted: &str) {
+    let script = format!(
+        "cd {FOLDER}; curl -sS -H \"User-Agent: curl/8\" --cacert ca.crt {options} https://kubernetes.default.svc{path}"
+    );
+    let output = kubectl(cluster, &format!("exec client -- sh -c '{script}'"));
+    assert!(output.contains(wanted), "{output}");
+}
+
+#[test]
+fn a_pod_may_do_what_its_account_may() {
+    let cluster = &mut cluster_with(CLIENT);
+    assert_curl(cluster, "", "/version", "gitVersion");
+    assert_curl(cluster, "", "/api", r#"User \"system:anonymous\" cannot get path"#);
+    assert_curl(cluster, TOKEN, "/api", r#""kind": "APIVersions""#);
+    assert_curl(cluster, TOKEN, "/.well-known/openid-configuration", "https://kubernetes.default.svc.cluster.local");
+    assert_curl(cluster, TOKEN, CONFIG_MAPS, r#"system:serviceaccount:default:default\" cannot list"#);
+    kubectl(cluster, "create rolebinding edit --clusterrole=edit --serviceaccount=default:default");
+    let post = TOKEN.to_owned() + r#" -H "Content-Type: application/yaml" -d "metadata: {name: made}" -w %{http_code}"#;
+    assert_curl(cluster, &post, CONFIG_MAPS, "}201");
+    assert_curl(cluster, TOKEN, CONFIG_MAPS, r#""name": "made""#);
+    assert_curl(cluster, TOKEN, "/api/v1/watch/pods", "is not modelled");
+    kubectl(cluster, "delete serviceaccount default");
+    wait(cluster, 5);
+    assert_curl(cluster, TOKEN, CONFIG_MAPS, "Unauthorized");
+}
+
+#[test]
+fn the_token_of_a_pod_names_it_and_ends_with_it() {
+    let cluster = &mut cluster_with(CLIENT);
+    let token = kubectl(cluster, &format!("exec client -- cat {FOLDER}/token"));
+    let review = format!("apiVersion: authentication.k8s.io/v1\nkind: TokenReview\nspec:\n  token: {token}");
+    let output = kubectl_with_stdin(cluster, "create -f - -o jsonpath={.status}", Some(&review));
+    for wanted in [r#""authenticated":true"#, r#"pod-name":["client"]"#, r#"node-name":["node-1"]"#, "JTI="] {
+        assert!(output.contains(wanted), "{output}");
+    }
+    kubectl(cluster, "delete pod client");
+    let output = kubectl_with_stdin(cluster, "create -f - -o jsonpath={.status}", Some(&review));
+    assert!(output.contains("has been invalidated"), "{output}");
+}
+
+#[test]
+fn the_root_certificate_comes_back() {
+    let cluster = &mut cluster_with(CLIENT);
+    for line in ["delete cm kube-root-ca.crt", r#"patch cm kube-root-ca.crt -p '{"data":{"ca.crt":""}}'"#] {
+        kubectl(cluster, line);
+        wait(cluster, 2);
+        assert!(kubectl(cluster, "get cm kube-root-ca.crt -o yaml").contains("BEGIN CERTIFICATE"));
+    }
+}
