@@ -75,6 +75,10 @@ pub struct WebhookCall {
     /// Distinguishes the calls made for one request.
     pub number: u32,
     pub to: SocketAddr,
+    /// The name that the certificate must have.
+    pub host: String,
+    /// The trusted authorities, in PEM.
+    pub ca_bundle: Vec<u8>,
     /// Path and query.
     pub path: String,
     /// JSON.
@@ -94,6 +98,8 @@ pub enum WebhookCallResult {
     Refused,
     Reset,
     NoRoute,
+    /// The certificate was not accepted; carries Go's `x509` message.
+    Untrusted(String),
 }
 
 /// The context passed to every entry point of the server.

@@ -43,6 +43,8 @@ impl ApiServer {
                 request,
                 number,
                 to,
+                host: call.host,
+                ca_bundle: call.ca_bundle,
                 path: call.path,
                 body,
                 cause,
@@ -59,6 +61,9 @@ impl ApiServer {
             }
             (WebhookCallResult::NoRoute, Ok(to)) => {
                 Err(call.error_message(&format!("dial tcp {to}: connect: no route to host")))
+            }
+            (WebhookCallResult::Untrusted(why), _) => {
+                Err(call.error_message(&format!("tls: failed to verify certificate: x509: {why}")))
             }
             _ => Err(call.error_message("EOF")),
         });

@@ -7,6 +7,7 @@ mod nodes;
 mod requests;
 mod revisions;
 mod volumes;
+mod webhook_certificates;
 
 use podlab::cluster::Cluster;
 use podlab::engine::{SimDuration, SimTime};

@@ -52,6 +52,8 @@ pub(crate) struct Call {
     pub(crate) key: CallKey,
     /// The address, or the resolution error.
     pub(crate) to: Result<SocketAddr, String>,
+    pub(crate) host: String,
+    pub(crate) ca_bundle: Vec<u8>,
     /// For error messages.
     pub(crate) url: String,
     /// Path and query.
@@ -124,6 +126,8 @@ impl Calls {
         self.queued.push(Call {
             key,
             to: target.to,
+            host: target.host,
+            ca_bundle: client.ca_bundle.clone().unwrap_or_default().0,
             url: format!("{}{query}", target.url),
             path: format!("{}{query}", target.path),
             timeout,

@@ -20,6 +20,7 @@ const SERVICE_NAME_LABEL: &str = "kubernetes.io/service-name";
 
 pub(super) struct Target {
     pub(super) url: String,
+    pub(super) host: String,
     pub(super) path: String,
     /// The address, or the resolution error.
     pub(super) to: Result<SocketAddr, String>,
@@ -31,8 +32,9 @@ pub(super) fn resolve(client: &WebhookClientConfig, store: &Store<Stored>, rando
         let slash = if path.starts_with('/') { "" } else { "/" };
         let path = format!("{slash}{path}");
         let port = service.port.unwrap_or(DEFAULT_PORT);
-        let url = format!("https://{}.{}.svc:{port}{path}", service.name, service.namespace);
-        return Target { url, path, to: pick_endpoint(service, port, store, random) };
+        let host = format!("{}.{}.svc", service.name, service.namespace);
+        let url = format!("https://{host}:{port}{path}");
+        return Target { url, host, path, to: pick_endpoint(service, port, store, random) };
     }
     let url = client.url.clone().unwrap_or_default();
     let rest = url.strip_prefix("https://").unwrap_or(&url);
@@ -46,7 +48,7 @@ pub(super) fn resolve(client: &WebhookClientConfig, store: &Store<Stored>, rando
         Ok(ip) => Ok(SocketAddr::new(ip, port)),
         Err(_) => Err(format!("dial tcp: lookup {host}: no such host")),
     };
-    Target { path: format!("/{path}"), url, to }
+    Target { path: format!("/{path}"), host: host.to_owned(), url, to }
 }
 
 /// A random ready endpoint of the Service.
