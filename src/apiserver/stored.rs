@@ -11,6 +11,9 @@ use podlab_model::{Kind, Meta, Object, ObjectKey};
 
 use super::managed_fields::Ownership;
 
+/// The estimated size of an allocation or deletion record, in bytes.
+const RECORD_SIZE: u64 = 64;
+
 /// A value in etcd. Cloning it copies a pointer.
 #[derive(Clone, Debug)]
 pub struct Stored(Arc<Inner>);
@@ -166,8 +169,9 @@ fn stamp(mut object: Object, revision: Revision) -> Object {
 
 /// The approximate protobuf size in bytes: a typical size for the kind, plus data, labels and annotations.
 fn estimate_size(record: &Record) -> u64 {
-    let Record::Object(object) = record else { return 64 };
+    let Record::Object(object) = record else { return RECORD_SIZE };
     let typical = match object.kind() {
+        Kind::IPAddress | Kind::ServiceCIDR => return RECORD_SIZE,
         Kind::Pod => 2_600,
         Kind::Node => 3_500,
         Kind::Deployment | Kind::ReplicaSet => 1_400,
@@ -179,6 +183,8 @@ fn estimate_size(record: &Record) -> u64 {
         map.iter().map(|(key, value)| key.len() + value.len()).sum()
     };
     let data = match object {
+        // The same in every namespace; it counts as part of the typical size.
+        Object::ConfigMap(_) if object.name() == "kube-root-ca.crt" => 0,
         Object::ConfigMap(map) => map.data.as_ref().map_or(0, map_size),
         Object::Secret(secret) => secret.data.iter().flatten().map(|(key, value)| key.len() + value.0.len()).sum(),
         _ => 0,
