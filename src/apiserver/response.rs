@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use serde_json::{Value, json};
 
-use podlab_engine::CauseId;
+use podlab_engine::{CauseId, SimTime};
 use podlab_model::authentication::TokenRequest;
 use podlab_model::metav1::Time;
 use podlab_model::{Object, ObjectKey};
+use podlab_printers::date;
 
 use super::request::Verb;
 use super::status::Status;
@@ -76,6 +77,19 @@ pub struct Scale {
 }
 
 impl Scale {
+    pub const COLUMNS: [&str; 4] = ["Name", "Desired", "Available", "Age"];
+
+    /// One for each of [`Self::COLUMNS`].
+    #[must_use]
+    pub fn cells(&self, now: SimTime) -> Vec<String> {
+        vec![
+            self.key.name.to_string(),
+            self.spec_replicas.to_string(),
+            self.status_replicas.to_string(),
+            date::since(self.created.as_ref(), now),
+        ]
+    }
+
     #[must_use]
     pub fn to_value(&self) -> Value {
         let mut metadata = json!({"name": self.key.name, "uid": self.uid,

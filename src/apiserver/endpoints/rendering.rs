@@ -8,7 +8,7 @@ use crate::{List, Payload, Scale, WatchEvent, WatchEventKind};
 use podlab_engine::SimTime;
 use podlab_model::conversion::to_served;
 use podlab_model::{Kind, Object};
-use podlab_printers::{date, manifest, table};
+use podlab_printers::{manifest, table};
 
 use super::accept::Representation;
 
@@ -118,14 +118,8 @@ impl Rendering {
 
     fn scale_table(&self, scale: &Scale, now: SimTime) -> Value {
         let mut table = self.table(&[], json!({"resourceVersion": scale.revision.to_string()}), false, now);
-        table["columnDefinitions"] =
-            columns(&["Name", "Desired", "Available", "Age"].map(|name| table::Column { name, wide: false }));
-        let cells = json!([
-            scale.key.name,
-            scale.spec_replicas,
-            scale.status_replicas,
-            date::since(scale.created.as_ref(), now)
-        ]);
+        table["columnDefinitions"] = columns(&Scale::COLUMNS.map(|name| table::Column { name, wide: false }));
+        let cells = scale.cells(now);
         let object = (self.include != IncludeObjectPolicy::None).then(|| scale.to_value());
         table["rows"] = json!([{"cells": cells, "object": object}]);
         table

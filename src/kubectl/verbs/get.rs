@@ -10,7 +10,7 @@ use crate::journal::Arrival;
 use crate::output::{self, Format};
 use crate::resources::{self, FetchResult, FetchedObject, Selection};
 use crate::session::Session;
-use podlab_apiserver::WatchEventKind;
+use podlab_apiserver::{Payload, Scale, Subresource, Verb, WatchEventKind};
 use podlab_engine::SimTime;
 use podlab_model::selector::format_labels;
 use podlab_model::{Kind, Meta, Object};
@@ -103,8 +103,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if flags.has("raw") {
         return Err(Failure::not_modelled("--raw"));
     }
-    if flags.has("subresource") {
-        return Err(Failure::not_modelled("--subresource of get"));
+    let is_scale = flags.text("subresource") == Some("scale");
+    if !is_scale {
+        // The other subresources return the whole object.
+        super::change::subresource(flags)?;
     }
     if let Some(other) = flags.text("output").filter(|_| flags.is_true("show-labels") && !format.is_human()) {
         return Err(Failure::client(format!("--show-labels option cannot be used with {other} printer")));
@@ -127,15 +129,38 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::usage("get", usage));
     }
     let selection = resources::select(session, flags, &flags.args, true)?;
+    if is_watch && is_scale {
+        return Err(Failure::not_modelled("watching --subresource=scale"));
+    }
     if is_watch {
         return watch(session, flags, &format, selection);
     }
     let found = resources::fetch(session, flags, selection)?;
-    if format.is_human() {
+    if is_scale {
+        print_scales(session, flags, &format, found)
+    } else if format.is_human() {
         print_tables(session, flags, &format, found)
     } else {
         print_objects(session, flags, &format, found)
     }
+}
+
+fn print_scales(session: &mut Session<'_>, flags: &Flags, format: &Format, found: FetchResult) -> Result<(), Failure> {
+    let mut rows = Vec::new();
+    for key in found.items.iter().map(|item| item.object.key()) {
+        let request = session.request(Verb::Get, key.kind, &key.namespace).named(key.name).part(Subresource::Scale);
+        let Payload::Scale(scale) = session.call(request)?.payload else { unreachable!("the subresource is a Scale") };
+        if format.is_human() {
+            rows.push(scale.cells(session.now()));
+        } else {
+            output::print(session, format, key.kind, &scale.to_value())?;
+        }
+    }
+    if !rows.is_empty() && !flags.is_true("no-headers") {
+        rows.insert(0, Scale::COLUMNS.map(str::to_uppercase).into());
+    }
+    session.out(&TableWriter::new().rows(&rows));
+    Failure::aggregate(found.failures)
 }
 
 /// Tables, one for each kind, with a blank line between them.

@@ -97,3 +97,16 @@ fn many_open_ranges_are_refused() {
     let output = kubectl(&mut cluster_with(CONFIG_MAPS), &line);
     assert!(output.contains("more than 8 ranges are open"), "{output}");
 }
+
+#[test]
+fn get_shows_the_scale_of_a_workload() {
+    let manifest = workload("v1", "ReplicationController", "old", "replicas: 2");
+    assert_transcript(
+        &mut cluster_with(&manifest),
+        "$ get rc old --subresource=scale
+        NAME   DESIRED   AVAILABLE   AGE
+        old    2         2           20s
+        $ get rc old --subresource=scale -o jsonpath={.status.selector}
+        app=old",
+    );
+}
