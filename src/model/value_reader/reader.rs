@@ -117,6 +117,7 @@ impl<'de> Deserializer<'de> for Reader<'_> {
         visitor.visit_newtype_struct(self)
     }
 
+    #[expect(clippy::question_mark, reason = "`?` would be compiled again for every type that is read")]
     fn deserialize_seq<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
         let mut items = match self.items(&visitor) {
             Ok(items) => items,
@@ -129,6 +130,7 @@ impl<'de> Deserializer<'de> for Reader<'_> {
         }
     }
 
+    #[expect(clippy::question_mark, reason = "`?` would be compiled again for every type that is read")]
     fn deserialize_map<V: Visitor<'de>>(mut self, visitor: V) -> Result<V::Value, DecodeError> {
         let mut fields = match self.fields(&visitor) {
             Ok(fields) => fields,
