@@ -5,7 +5,8 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 /// The issuer of legacy service account tokens, which are stored in Secrets.
@@ -37,9 +38,10 @@ impl Key {
 
     /// Returns a signed token that carries `claims`.
     #[must_use]
-    pub fn sign(&self, claims: &Value) -> String {
-        let part = |value: &Value| URL_SAFE_NO_PAD.encode(value.to_string());
-        let text = format!("{}.{}", part(&json!({"alg": "HS256", "typ": "JWT"})), part(claims));
+    pub fn sign(&self, claims: &impl Serialize) -> String {
+        let claims = serde_json::to_vec(claims).expect("claims are plain data");
+        let text =
+            format!("{}.{}", URL_SAFE_NO_PAD.encode(r#"{"alg":"HS256","typ":"JWT"}"#), URL_SAFE_NO_PAD.encode(claims));
         format!("{text}.{}", URL_SAFE_NO_PAD.encode(self.hmac(text.as_bytes())))
     }
 
@@ -64,13 +66,14 @@ impl Key {
     }
 }
 
-#[must_use]
-pub fn unverified_claims(token: &str) -> Option<Value> {
+fn unverified_claims(token: &str) -> Option<Value> {
     serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?).ok()
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
     #[test]

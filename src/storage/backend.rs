@@ -11,7 +11,6 @@ use podlab_model::jwt::Key;
 
 use super::disks::Disks;
 use super::plugin::{atomic_writer, claim, empty_dir, fs_group, host_path, nfs, payload};
-use super::token_signer::sign_tokens;
 
 /// The plugins of all nodes, and the disks behind them.
 #[derive(Clone, Debug, Default)]
@@ -44,8 +43,7 @@ impl VolumePlugins for VolumeBackend {
             return host_path::set_up(&volume.name, &source.path, source.type_.as_deref(), machine);
         }
         if payload::supports(volume) {
-            let mut payload = payload::build(request, objects, &mut self.contents)?;
-            sign_tokens(&mut payload, request, &self.signing_key);
+            let payload = payload::build(request, objects, &mut self.contents, &self.signing_key)?;
             let handle = empty_dir::handle(request);
             let in_memory = volume.secret.is_some() || volume.projected.is_some();
             let options = VolumeOptions { size_limit: None, in_memory };
@@ -79,8 +77,7 @@ impl VolumePlugins for VolumeBackend {
 
     fn refresh(&mut self, request: &VolumeRequest<'_>, objects: &mut dyn VolumeObjects, machine: &mut Machine) {
         // If the source object was deleted, keep the files, as the kubelet does.
-        if let Ok(mut payload) = payload::build(request, objects, &mut self.contents) {
-            sign_tokens(&mut payload, request, &self.signing_key);
+        if let Ok(payload) = payload::build(request, objects, &mut self.contents, &self.signing_key) {
             let handle = empty_dir::handle(request);
             let mut fresh = atomic_writer::directory(&payload, request.now);
             fs_group::apply(request, &mut fresh, true);

@@ -19,7 +19,6 @@ pub mod plugin;
 pub mod provisioner;
 pub mod provisioning;
 mod resizing;
-mod token_signer;
 
 pub use backend::VolumeBackend;
 pub use disks::Disks;

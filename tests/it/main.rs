@@ -7,12 +7,12 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// Admission: webhooks and policies in a whole cluster.
 mod admission;
+/// The API and the in-process kubectl, in the cases that Kubernetes' own end-to-end tests cover.
+mod api;
 /// Sessions as text, and their replay.
 mod attempt;
 /// The WebAssembly module in Node, the page in Chromium, and `podlab web`.
 mod browser;
-/// The API and the in-process kubectl, in the cases that Kubernetes' own end-to-end tests cover.
-mod api;
 /// Smoke tests of a whole cluster.
 mod cluster;
 /// The controller manager against an API server, with stand-ins for scheduler and kubelets.

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use podlab_machine::{Lookup, VolumeError, VolumeObjects, VolumeRequest};
 use podlab_model::core::{ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection};
+use podlab_model::jwt::Key;
 use podlab_model::{Kind, Meta, downward};
 
 use super::atomic_writer::{ContentCache, Payload};
@@ -39,9 +40,10 @@ pub fn build(
     request: &VolumeRequest<'_>,
     objects: &mut dyn VolumeObjects,
     contents: &mut ContentCache,
+    signing_key: &Key,
 ) -> Result<Payload, VolumeError> {
     let volume = request.volume;
-    let mut payload = PayloadBuilder { payload: Payload::new(), contents };
+    let mut payload = PayloadBuilder { payload: Payload::new(), contents, signing_key };
     let result = if let Some(source) = &volume.config_map {
         let mode = source.default_mode.unwrap_or(DEFAULT_MODE);
         let items = source.items.as_deref().unwrap_or_default();
@@ -74,6 +76,7 @@ pub fn build(
 struct PayloadBuilder<'a> {
     payload: Payload,
     contents: &'a mut ContentCache,
+    signing_key: &'a Key,
 }
 
 impl PayloadBuilder<'_> {
@@ -109,7 +112,7 @@ fn project(
         downward_api(source.items.as_deref().unwrap_or_default(), mode, request, payload)?;
     }
     if let Some(source) = &source.service_account_token {
-        let token = service_account_token::issue(request, source);
+        let token = service_account_token::issue(request, source, payload.signing_key);
         // Tokens are unique, so skip the content cache.
         payload.payload.insert(source.path.clone(), (Arc::new(token.into_bytes()), mode_bits(mode)));
     }
