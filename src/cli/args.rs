@@ -2,8 +2,11 @@
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
+use std::sync::LazyLock;
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand, ValueEnum};
+use serde_json::{Value, json};
 
 use podlab_cluster::Addon;
 use podlab_engine::SimDuration;
@@ -288,8 +291,11 @@ pub struct Serve {
     /// How many control-plane nodes: 1, 3 or 5.
     #[arg(long, default_value_t = 1, conflicts_with = "scenario")]
     pub control_planes: u32,
-    /// What to install beside Kubernetes: `metrics-server`, `prometheus`, `metallb`, `ingress-nginx`. Can be given more than once.
-    #[arg(long = "addon", value_name = "NAME", value_parser = addon, conflicts_with = "scenario")]
+    /// What a bare cluster comes with [default: kind up to 100 nodes, else kubeadm].
+    #[arg(long, value_enum, conflicts_with_all = ["scenario", "cluster"])]
+    pub like: Option<Like>,
+    /// What to install beside Kubernetes. Can be given more than once.
+    #[arg(long = "addon", value_name = "NAME", value_parser = addon_parser(), conflicts_with = "scenario")]
     pub addons: Vec<Addon>,
     /// Where to write the kubeconfig; a file in the user's runtime folder when absent.
     #[arg(long, value_name = "PATH")]
@@ -331,27 +337,20 @@ pub enum Format {
     Json,
 }
 
-/// An add-on by its name.
-fn addon(text: &str) -> Result<Addon, String> {
-    match text {
-        "metrics-server" => Ok(Addon::MetricsServer),
-        "heapster" => Ok(Addon::Heapster),
-        "heapster-standalone" => Ok(Addon::HeapsterStandalone),
-        "prometheus" => Ok(Addon::Prometheus),
-        "metallb" => Ok(Addon::Metallb),
-        "ingress-nginx" => Ok(Addon::IngressNginx),
-        "haproxy-ingress" => Ok(Addon::HaproxyIngress),
-        "gateway-api" => Ok(Addon::GatewayApi),
-        "traefik" => Ok(Addon::Traefik),
-        "coredns" => Ok(Addon::CoreDns),
-        "skydns" => Ok(Addon::SkyDns),
-        "node-local-dns" => Ok(Addon::NodeLocalDns),
-        _ => Err(
-            "use metrics-server, prometheus, metallb, ingress-nginx, haproxy-ingress, gateway-api, traefik, coredns, skydns, \
-                  node-local-dns, heapster or heapster-standalone"
-                .to_owned(),
-        ),
-    }
+/// The cluster that `serve` begins with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Like {
+    /// Ready for tutorials: CoreDNS, a default StorageClass, enforced NetworkPolicies, stand-ins for unknown images.
+    Kind,
+    /// None of these.
+    Kubeadm,
+}
+
+/// Add-ons have the same names as in scenario files.
+fn addon_parser() -> impl TypedValueParser<Value = Addon> {
+    static NAMES: LazyLock<[Value; Addon::ALL.len()]> = LazyLock::new(|| Addon::ALL.map(|addon| json!(addon)));
+    PossibleValuesParser::new(NAMES.iter().filter_map(Value::as_str))
+        .try_map(|name| serde_json::from_value(name.into()))
 }
 
 fn duration(text: &str) -> Result<SimDuration, String> {

@@ -6,8 +6,10 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use podlab_cluster::{ClusterSpec, NodePool};
+use podlab_cluster::{Addon, ClusterSpec, NetworkSpec, NodePool};
+use podlab_engine::SimDuration;
 use podlab_model::time;
+use podlab_network::Plugin;
 use podlab_scenario::{Command as ScriptCommand, Scenario};
 use podlab_session::{Session, SessionError};
 use podlab_wire::identity::Identity;
@@ -15,13 +17,17 @@ use podlab_wire::server::Server;
 use podlab_wire::session_channel::SessionSender;
 use podlab_wire::{bare, kubeconfig, serving, session_channel};
 
-use super::args;
+use super::args::{self, Like};
 use super::failure::Failure;
 use super::kubectl::quoted;
 use super::{environment, sources};
 
 /// The clock of a served cluster starts this long before the real time, so that the two agree once it has booted.
 const BOOT_SECONDS: i64 = 25;
+/// By then the network plugin and CoreDNS are ready.
+const ADDON_SECONDS: u32 = 45;
+/// A larger cluster is not for tutorials, and a Pod of the network plugin on each node delays its start by many seconds.
+const KIND_NODES_MAX: u32 = 100;
 
 /// Serves until SIGTERM or Ctrl-C.
 ///
@@ -62,7 +68,7 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         control_planes: args.control_planes,
         control_plane_nodes: false,
         nodes: vec![pool(args)],
-        born: Some(start_time()),
+        born: Some(start_time(0)),
         addons: args.addons.clone(),
         ..ClusterSpec::default()
     };
@@ -74,8 +80,29 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
         spec.nodes = nodes;
         spec.addons.extend(addons);
     }
+    let is_like_kind =
+        args.cluster.is_none() && args.like.map_or(args.nodes <= KIND_NODES_MAX, |like| like == Like::Kind);
+    if is_like_kind {
+        equip_like_kind(&mut spec);
+    }
     spec.check().map_err(Failure::input)?;
-    bare::scenario(&spec).map(Arc::new).map_err(Failure::input)
+    let mut scenario = bare::scenario(&spec).map_err(Failure::input)?;
+    if is_like_kind {
+        Arc::make_mut(&mut scenario.file).spec.settle.0 = SimDuration::from_secs(ADDON_SECONDS.into());
+    }
+    Ok(Arc::new(scenario))
+}
+
+fn equip_like_kind(spec: &mut ClusterSpec) {
+    spec.born = Some(start_time(ADDON_SECONDS));
+    spec.stand_in_images = true;
+    spec.network = Some(NetworkSpec { plugin: Some(Plugin::Calico), mtu: None });
+    let dns = if spec.addons.contains(&Addon::SkyDns) { Addon::SkyDns } else { Addon::CoreDns };
+    for addon in [Addon::DefaultStorageClass, dns] {
+        if !spec.addons.contains(&addon) {
+            spec.addons.insert(0, addon);
+        }
+    }
 }
 
 /// Gives the real time to a scenario that names no start time.
@@ -84,7 +111,7 @@ fn starting_now(scenario: Arc<Scenario>) -> Arc<Scenario> {
         return scenario;
     }
     let mut scenario = Scenario::clone(&scenario);
-    Arc::make_mut(&mut scenario.file).spec.cluster.born = Some(start_time());
+    Arc::make_mut(&mut scenario.file).spec.cluster.born = Some(start_time(0));
     Arc::new(scenario)
 }
 
@@ -103,8 +130,8 @@ fn pool(args: &args::Serve) -> NodePool {
     clippy::disallowed_methods,
     reason = "the birth of a served cluster is an input of the run, taken from the clock once"
 )]
-fn start_time() -> String {
-    let now = time::Timestamp::now().as_second() - BOOT_SECONDS;
+fn start_time(settle_seconds: u32) -> String {
+    let now = time::Timestamp::now().as_second() - BOOT_SECONDS - i64::from(settle_seconds);
     time::Timestamp::from_second(now).unwrap_or_default().to_string()
 }
 

@@ -43,9 +43,27 @@ pub enum Addon {
     /// Traefik as a Gateway controller; it needs `gateway-api`, and a GatewayClass with the controller
     /// `traefik.io/gateway-controller`.
     Traefik,
+    /// The StorageClass `standard`, which gives a disk to every claim that names no class.
+    DefaultStorageClass,
 }
 
 impl Addon {
+    pub const ALL: [Self; 13] = [
+        Self::MetricsServer,
+        Self::Heapster,
+        Self::HeapsterStandalone,
+        Self::Prometheus,
+        Self::Metallb,
+        Self::IngressNginx,
+        Self::HaproxyIngress,
+        Self::GatewayApi,
+        Self::Traefik,
+        Self::CoreDns,
+        Self::SkyDns,
+        Self::NodeLocalDns,
+        Self::DefaultStorageClass,
+    ];
+
     #[must_use]
     pub fn manifest(self) -> &'static str {
         match self {
@@ -61,6 +79,7 @@ impl Addon {
             Self::HaproxyIngress => include_str!("../../assets/addons/haproxy-ingress.yaml"),
             Self::GatewayApi => include_str!("../../assets/addons/gateway-api.yaml"),
             Self::Traefik => include_str!("../../assets/addons/traefik.yaml"),
+            Self::DefaultStorageClass => include_str!("../../assets/addons/default-storage-class.yaml"),
         }
     }
 
@@ -88,21 +107,7 @@ mod tests {
 
     #[test]
     fn every_manifest_document_parses() {
-        let all = [
-            Addon::MetricsServer,
-            Addon::Heapster,
-            Addon::HeapsterStandalone,
-            Addon::Prometheus,
-            Addon::Metallb,
-            Addon::IngressNginx,
-            Addon::HaproxyIngress,
-            Addon::GatewayApi,
-            Addon::Traefik,
-            Addon::CoreDns,
-            Addon::SkyDns,
-            Addon::NodeLocalDns,
-        ];
-        for addon in all {
+        for addon in Addon::ALL {
             let documents = addon.manifest().matches("\nkind: ").count();
             assert_eq!(addon.objects(CLUSTER_DOMAIN).len(), documents, "{addon:?}");
         }

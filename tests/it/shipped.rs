@@ -92,6 +92,40 @@ $ grep -c '\"isSolved\": true' progress.json
     );
 }
 
+#[test]
+#[cfg(unix)]
+fn a_bare_cluster_is_ready_for_tutorials_unless_it_is_described() {
+    if Command::new("kubectl").output().is_err() {
+        // The tests of the wire fail where kubectl is required.
+        return;
+    }
+    let served = |flags: &str, command: &str| {
+        format!(
+            "$ export KUBECONFIG=config HOME=.; rm -f out; mkfifo out; podlab serve --speed 50 --kubeconfig config {flags} > out & \
+             read ready < out; {command}; kill $!"
+        )
+    };
+    let equipment = "kubectl get storageclass,daemonset,deployment -A -o name";
+    let ready = "kubectl get deployment coredns -n kube-system -o jsonpath='{.status.readyReplicas} ready, '";
+    let unknown = "kubectl run shop --image=example.com/shop:1 --port=80; kubectl wait --for=condition=Ready pod/shop";
+    assert_transcript(&format!(
+        "\
+{}
+2 ready, storageclass.storage.k8s.io/standard
+daemonset.apps/calico-node
+deployment.apps/coredns
+pod/shop created
+pod/shop condition met
+{}
+$ echo 'nodes: [{{name: one}}]' > nodes.yaml
+{}
+",
+        served("", &format!("{ready}; {equipment}; {unknown}")),
+        served("--like kubeadm", equipment),
+        served("--cluster nodes.yaml", equipment),
+    ));
+}
+
 /// The features of every package, as `cargo tree` lists them.
 fn features(edges: &str) -> BTreeMap<String, BTreeSet<String>> {
     let output = Command::new(env!("CARGO"))

@@ -1,0 +1,9 @@
+# A default class for podlab's own disks, under the name that kind and minikube give theirs.
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: standard
+  annotations: {storageclass.kubernetes.io/is-default-class: "true"}
+provisioner: podlab.dev/disk
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
