@@ -97,7 +97,7 @@ fn authors_find_every_function_and_fault() {
     let schema = podlab::scenario::schema();
     let schema: serde_json::Value = serde_json::from_str(&schema).unwrap();
     for fault in schema["$defs"]["Fault"]["oneOf"].as_array().unwrap() {
-        let name = fault["const"].as_str().or_else(|| fault["required"][0].as_str()).unwrap();
+        let name = fault["properties"]["kind"]["const"].as_str().unwrap();
         assert!(scenarios.contains(&format!("`{name}`")), "{name}");
     }
 }
