@@ -23,7 +23,9 @@ impl Lint<'_> {
     pub(super) fn manifests(&mut self) {
         let scenario = self.scenario;
         let spec = scenario.spec();
-        let catalogue = scenario.catalogue().ok();
+        let catalogue = scenario.catalogue().ok().map(|catalogue| {
+            if scenario.spec().cluster.stand_in_images { catalogue.with_stand_ins().into() } else { catalogue }
+        });
         let defined = defined_kinds(spec);
         let known = Known { catalogue: catalogue.as_deref(), defined: &defined };
         for (index, object) in spec.manifests.iter().enumerate() {
