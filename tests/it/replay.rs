@@ -21,15 +21,22 @@ fn play(scenario: &Arc<Scenario>, seed: u64) -> Session {
     session
 }
 
+fn assert_same_history_twice(seed: u64) {
+    for scenario in catalog::all().unwrap() {
+        let (first, second) = (history(play(&scenario, seed).cluster()), history(play(&scenario, seed).cluster()));
+        let divergence = first.first_divergence(&second).map(|point| point.to_string());
+        assert_eq!(divergence, None, "{} with seed {seed}", scenario.name());
+    }
+}
+
 #[test]
 fn the_same_run_twice_has_the_same_history() {
-    for scenario in catalog::all().unwrap() {
-        for seed in [1, 7] {
-            let (first, second) = (history(play(&scenario, seed).cluster()), history(play(&scenario, seed).cluster()));
-            let divergence = first.first_divergence(&second).map(|point| point.to_string());
-            assert_eq!(divergence, None, "{} with seed {seed}", scenario.name());
-        }
-    }
+    assert_same_history_twice(1);
+}
+
+#[test]
+fn the_same_run_twice_has_the_same_history_with_another_seed() {
+    assert_same_history_twice(7);
 }
 
 #[test]
