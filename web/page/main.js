@@ -5,8 +5,8 @@ import { Simulation } from "./simulation.js";
 import { load, onStoredByOtherTab, setAside, store } from "./storage.js";
 import { text, translatePage } from "./texts.js";
 
-/** How far a lesson is rewound after the first and the second crash in a row. After the third it is closed. */
-const REWIND_SECONDS = [1, 60];
+/** How far a lesson is rewound after the first, second and third crash in a row. After the fourth it is closed. */
+const REWIND_SECONDS = [null, 1, 60];
 /** Crashes that are further apart are not in a row. */
 const CRASH_INTERVAL_MILLIS = 120_000;
 
@@ -20,8 +20,8 @@ const views = {};
 let viewName = load("view") ?? (matchMedia("(max-width: 700px), (pointer: coarse)").matches ? "text" : "terminal");
 /** The last response. */
 let state;
-/** Whether the page has asked for the lesson that opens next, and not the learner at home. */
-let isOpening = false;
+/** The type of the request by which the page, and not the learner at home, is opening a lesson. */
+let opening = null;
 /** The lesson to go on with after a crash. */
 let recoverable = null;
 let crashes = { count: 0, at: 0 };
@@ -60,7 +60,7 @@ function onResponse(response) {
     store("lesson", lesson);
     recoverable = lesson;
     showAddress();
-    if (lesson !== null && !isOpening && previous.replayPercent === null && load(attemptKey(lesson))) return resume(lesson);
+    if (lesson !== null && opening === null && previous.replayPercent === null && load(attemptKey(lesson))) return resume(lesson);
   }
   if (response.attempt && replayPercent === null) keep(attemptKey(lesson), response.attempt);
 }
@@ -73,9 +73,9 @@ function showAddress() {
 
 /** @returns {Promise<boolean>} whether the module has accepted the request */
 async function open(request) {
-  isOpening = true;
+  opening = request.type;
   const { error } = await send(request);
-  isOpening = false;
+  opening = null;
   return !error;
 }
 
@@ -99,21 +99,24 @@ async function followAddress() {
 
 async function startSimulation() {
   state = { lesson: null, replayPercent: null };
-  isOpening = false;
+  opening = null;
   simulation = new Simulation({ onDownload: showProgress, onResponse, onCrash });
   const { error } = await send({ type: "start", progress: load("progress"), language: navigator.language });
   if (error) setAside("progress");
 }
 
 async function onCrash(kind, detail) {
-  crashes = { count: Date.now() - crashes.at < CRASH_INTERVAL_MILLIS ? crashes.count + 1 : 0, at: Date.now() };
+  // The open lesson is not to blame for a file that was dropped on it.
+  const isRepeated = opening !== "openFile" && Date.now() - crashes.at < CRASH_INTERVAL_MILLIS;
+  crashes = { count: isRepeated ? crashes.count + 1 : 0, at: Date.now() };
   const rewindSeconds = REWIND_SECONDS[crashes.count];
   const hasAttempt = recoverable !== null && load(attemptKey(recoverable)) !== null;
+  const goesOn = hasAttempt && crashes.count < REWIND_SECONDS.length;
   const hasEverAnswered = "language" in state;
-  notify(text(kind), hasEverAnswered && hasAttempt && rewindSeconds && text("recovered"), detail);
+  notify(text(kind), hasEverAnswered && goesOn && text(isRepeated ? "rewound" : "recovered"), detail);
   if (!hasEverAnswered) return showProgress(null);
   await startSimulation();
-  if (hasAttempt && rewindSeconds) await resume(recoverable, rewindSeconds);
+  if (goesOn) await resume(recoverable, rewindSeconds);
   else if (hasAttempt) setAside(attemptKey(recoverable));
   await showView(viewName);
 }

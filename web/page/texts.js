@@ -73,7 +73,8 @@ const TEXTS = {
     "模擬 20 秒沒有回應，已被停止。情境可能太大，或永遠不會結束。",
     "模拟 20 秒没有响应，已被停止。场景可能太大，或永远不会结束。",
   ],
-  recovered: [
+  recovered: ["Your lesson goes on where it was.", "課程會從原來的地方繼續。", "课程会从原来的地方继续。"],
+  rewound: [
     "Your lesson is back as it was shortly before, with time paused.",
     "課程已回到稍早的狀態，時間暫停中。",
     "课程已回到稍早的状态，时间暂停中。",

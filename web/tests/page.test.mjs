@@ -7,6 +7,8 @@ import { visit } from "./harness.mjs";
 
 const SOLUTION = "set resources deployment web --requests=cpu=250m";
 const PHONE = { viewport: { width: 390, height: 780 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true, colorScheme: "light" };
+// 128 MB, in pages of WebAssembly.
+const SMALL_MEMORY = { args: ["--disable-gpu", "--js-flags=--wasm-max-mem-pages=2000"] };
 
 const scenario = (spec) => `apiVersion: podlab.dev/v1
 kind: Scenario
@@ -149,30 +151,41 @@ test("dropped files: progress is merged, a scenario's words stay text, a damaged
   }));
 
 test("after a panic or a lack of memory the page says so and goes on from the inputs", () =>
-  visit({}, async ({ page, url, sees, drop, picture }) => {
+  visit(SMALL_MEMORY, async ({ page, url, sees, drop, picture }) => {
     await page.goto(`${url}#sandbox@1s`);
     await sees("0:01");
     await page.keyboard.type(";create namespace survivor\n");
     await page.keyboard.press("Escape");
-    await page.keyboard.type(">".repeat(69));
-    await sees("1:10");
+    await page.keyboard.type(">>>");
+    await sees("0:04");
+    // Each step leaves the lesson's view, which is back once the lesson has been replayed.
+    const crashes = async (provoke, message) => {
+      await page.keyboard.press("2");
+      await sees("› Topology");
+      await provoke();
+      await sees(message);
+      await sees("› Lesson");
+    };
     // The module asserts that it knows every request.
-    await page.evaluate(() => {
-      const post = Worker.prototype.postMessage;
-      Worker.prototype.postMessage = function () {
-        Worker.prototype.postMessage = post;
-        this.postMessage({ type: "unknown" });
-      };
-    });
-    await page.keyboard.press("2");
-    await sees(/an error in podlab[^]*Your lesson is back[^]*panicked at/);
-    await sees("1:09");
+    const panic = async () => {
+      await page.evaluate(() => {
+        const post = Worker.prototype.postMessage;
+        Worker.prototype.postMessage = function () {
+          Worker.prototype.postMessage = post;
+          this.postMessage({ type: "unknown" });
+        };
+      });
+      await page.keyboard.press("2");
+    };
+    await crashes(panic, /an error in podlab[^]*goes on where it was[^]*panicked at/);
+    await sees("0:04");
+    await crashes(panic, "as it was shortly before");
+    await sees("0:03");
     await picture("panic");
 
-    await drop("greedy.yaml", scenario("cluster: {nodes: [{name: node, count: 5000}]}\n  settle: 1h\n  steps: [{say: Never}]"));
-    await sees(/ran out of memory|did not answer for 20 seconds/);
-    await sees("0:09");
-    await picture("memory");
+    const greedy = scenario("cluster: {nodes: [{name: node, count: 5000}]}\n  settle: 1h\n  steps: [{say: Never}]");
+    await crashes(() => drop("greedy.yaml", greedy), /ran out of memory[^]*goes on where it was/);
+    await sees("0:03");
     await page.keyboard.type(";get namespace survivor\n");
     await sees(/survivor\s+Active/);
   }));
