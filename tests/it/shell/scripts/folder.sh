@@ -1,7 +1,7 @@
 ### there and back
 mkdir -p a/b; cd a/b; cd ..; ls; cd -  > /dev/null; ls; cd ../..; ls
 ### where it was
-mkdir a; cd /tmp; cd /; cd -; pwd; echo $OLDPWD; cd /tmp; cd - > f 2>/dev/null; rm -f f
+mkdir a; cd /tmp; cd /; cd -; pwd; echo $OLDPWD; cd /tmp; cd - > /dev/null 2>/dev/null
 ### not there
 cd /nope; echo $?
 ### home
