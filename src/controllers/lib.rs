@@ -4,7 +4,7 @@
 //! What comes in: watches. What goes out: writes and Events. Controllers never call each other; what one writes, another
 //! notices. The deciding part of each is a plain function of what its caches hold.
 //!
-//! Reading order: [`manager`], [`expectations`], [`claim`], [`replicaset`], [`deployment`], then any other.
+//! Reading order: [`manager`], [`expectations`], [`controller_ref`], [`replicaset`], [`deployment`], then any other.
 
 pub mod cluster_role_aggregation;
 pub mod controller_history;

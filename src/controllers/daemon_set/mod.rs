@@ -3,7 +3,7 @@
 //! Models `pkg/controller/daemon/daemon_controller.go`. The default scheduler binds the Pods: each is made for one node by a node
 //! affinity on its name.
 //!
-//! Reading order: [`node`] (which nodes are meant), [`pods`] (what a Pod of the set is), [`plan`] (what is done next), [`backoff`], [`status`], then
+//! Reading order: [`node`] (which nodes are meant), [`pods`] (what a Pod of the set is), [`state`] (what is done next), [`backoff`], [`status`], then
 //! this file.
 
 pub mod backoff;

@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/controller/garbagecollector`. Objects of CustomResourceDefinitions take part as soon as their definition is served.
 //!
-//! Reading order: [`graph`], [`mod@choose_action`], then this file.
+//! Reading order: [`graph`], [`action`], then this file.
 
 pub mod action;
 pub mod graph;

@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/controller/statefulset`.
 //!
-//! Reading order: [`identity`] (what a Pod of the set is), [`plan`] (what is done next), [`retention`], [`status`], then this file.
+//! Reading order: [`identity`] (what a Pod of the set is), [`state`] (what is done next), [`retention`], [`status`], then this file.
 
 pub mod identity;
 pub mod retention;

@@ -3,7 +3,7 @@
 //! Models `pkg/controller/volume/persistentvolume`. **Not modelled:** provisioning by the controller manager itself (gone from
 //! Kubernetes), the recycler, and the removal of a host's directory when a `hostPath` volume under `/tmp` is deleted.
 //!
-//! Reading order: [`matching`], [`step`], [`decide`], then this file.
+//! Reading order: [`matching`], [`step`], [`decision`], then this file.
 
 pub mod decision;
 pub mod matching;

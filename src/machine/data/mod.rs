@@ -1,7 +1,7 @@
 //! Simulated data servers (Redis, PostgreSQL), which persist their data in the files of their container.
 //!
 //! A catalogue program with a `keeps` field is backed by one of these servers. Requests arrive as bytes of the server's
-//! protocol over the same connection path as HTTP ([`HttpRequest::of_protocol`](crate::cri::HttpRequest::of_protocol)). Files
+//! protocol over the same connection path as HTTP ([`HttpRequest::with_protocol`](crate::cri::HttpRequest::with_protocol)). Files
 //! are written through the container's [view](crate::fs::View), so the mounts decide whether they outlive the Pod.
 //!
 //! **Invariants.** A server is a plain value. Its large parts are copy-on-write, so checkpoints and idle servers are nearly

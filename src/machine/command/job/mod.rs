@@ -32,7 +32,7 @@ use crate::kernel::process::HostPid;
 use crate::kernel::run::Step;
 use crate::signal::Signal;
 
-/// The exit code, or as `Err` what an unfinished job waits for. [`Step::Again`] requests another step once the output is
+/// The exit code, or as `Err` what an unfinished job waits for. [`Step::Exec`] requests another step once the output is
 /// written.
 pub(super) type Progress = Result<i32, Step>;
 
