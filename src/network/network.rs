@@ -165,6 +165,13 @@ impl Network {
         self.node_by_range.get(&range_of(ip)?)
     }
 
+    /// The Pod CIDR of a node.
+    #[must_use]
+    pub fn pod_range(&self, node: &str) -> Option<String> {
+        let ([one, two, three], _) = self.node_by_range.iter().find(|(_, name)| ***name == *node)?;
+        Some(format!("{one}.{two}.{three}.0/24"))
+    }
+
     pub fn apply_delta(&mut self, delta: &Delta, now: SimTime) {
         let object = delta.object();
         if let Some(service) = Service::of(object) {

@@ -2,11 +2,13 @@
 //! them on a node.
 
 use std::fmt::Write;
+use std::net::SocketAddr;
 
 use sha2::{Digest, Sha256};
 
 use super::mode::Mode;
 use super::route::{Choice, Pick};
+use crate::service_table::ServiceName;
 
 /// Source: `pkg/proxy/iptables/proxier.go`, `portProtoHash`.
 const IPTABLES_HASH_LEN: usize = 16;
@@ -16,7 +18,7 @@ const NFTABLES_HASH_LEN: usize = 8;
 /// Describes the chains that a connection traverses, and how the endpoint was picked.
 #[must_use]
 pub fn path(mode: Mode, choice: &Choice) -> String {
-    let port = port_name(choice);
+    let port = port_name(&choice.service, &choice.port);
     let mut text = match mode {
         Mode::Iptables => iptables(choice, &port),
         Mode::Ipvs => {
@@ -35,16 +37,19 @@ pub fn path(mode: Mode, choice: &Choice) -> String {
 }
 
 /// `namespace/name:port`, without the port when it has no name. Source: `pkg/proxy/types.go`, `ServicePortName.String`.
-fn port_name(choice: &Choice) -> String {
-    let (namespace, name) = &choice.service;
-    let port = if choice.port.is_empty() { String::new() } else { format!(":{}", choice.port) };
-    format!("{namespace}/{name}{port}")
+pub(super) fn port_name((namespace, name): &ServiceName, port: &str) -> String {
+    if port.is_empty() { format!("{namespace}/{name}") } else { format!("{namespace}/{name}:{port}") }
+}
+
+/// The end of the name of a Service port's chains, or of the chain of one of its endpoints.
+pub(super) fn iptables_hash(port: &str, protocol: &str, endpoint: Option<SocketAddr>) -> String {
+    let endpoint = endpoint.map(|endpoint| endpoint.to_string()).unwrap_or_default();
+    hash(&format!("{port}{}{endpoint}", protocol.to_lowercase()), IPTABLES_HASH_LEN)
 }
 
 fn iptables(choice: &Choice, port: &str) -> String {
-    let protocol = choice.protocol.to_lowercase();
-    let service = hash(&format!("{port}{protocol}"), IPTABLES_HASH_LEN);
-    let endpoint = hash(&format!("{port}{protocol}{}", choice.to), IPTABLES_HASH_LEN);
+    let service = iptables_hash(port, choice.protocol, None);
+    let endpoint = iptables_hash(port, choice.protocol, Some(choice.to));
     let first = if choice.is_node_port { "KUBE-NODEPORTS" } else { "KUBE-SERVICES" };
     let external = if choice.is_external { format!(" > KUBE-EXT-{service}") } else { String::new() };
     let kind = if choice.is_local { "KUBE-SVL" } else { "KUBE-SVC" };
@@ -73,7 +78,6 @@ fn hash(text: &str, length: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::net::SocketAddr;
     use std::sync::Arc;
 
     use super::*;

@@ -175,7 +175,12 @@ impl Network {
     }
 
     /// The endpoints of which one is picked. Source: `pkg/proxy/topology.go`, `CategorizeEndpoints`.
-    fn candidates<'a>(&self, all: Vec<EndpointWithPort<'a>>, node: &str, is_local: bool) -> Vec<EndpointWithPort<'a>> {
+    pub(super) fn candidates<'a>(
+        &self,
+        all: Vec<EndpointWithPort<'a>>,
+        node: &str,
+        is_local: bool,
+    ) -> Vec<EndpointWithPort<'a>> {
         let all: Vec<_> = all.into_iter().filter(|(one, _)| !is_local || *one.node == *node).collect();
         let ready: Vec<_> = all.iter().filter(|(one, _)| one.is_ready).copied().collect();
         match (ready.is_empty(), is_local) {
@@ -287,7 +292,7 @@ fn is_source_allowed(service: &Service, from: Option<IpAddr>) -> bool {
 }
 
 /// `None` without `sessionAffinity: ClientIP`.
-fn affinity_timeout(service: &Service) -> Option<SimDuration> {
+pub(super) fn affinity_timeout(service: &Service) -> Option<SimDuration> {
     let spec = service.spec.as_ref().filter(|spec| spec.session_affinity.as_deref() == Some("ClientIP"))?;
     let configured =
         spec.session_affinity_config.as_ref().and_then(|config| config.client_ip.as_ref()?.timeout_seconds);
@@ -305,7 +310,7 @@ fn port_of<'a>(service: &'a Service, number: u16, protocol: &str, by_node_port: 
 }
 
 /// The endpoints that are ready, or terminating but still serving, each with its target port.
-fn usable_endpoints<'a>(version: &'a Version, port: &ServicePort) -> Vec<EndpointWithPort<'a>> {
+pub(super) fn usable_endpoints<'a>(version: &'a Version, port: &ServicePort) -> Vec<EndpointWithPort<'a>> {
     let name = port.name.as_deref().unwrap_or_default();
     let with_port = |endpoint: &'a Endpoint| Some((endpoint, target_port(endpoint, port, name)?));
     let is_usable = |endpoint: &&Endpoint| endpoint.is_ready || (endpoint.is_serving && endpoint.is_terminating);
