@@ -6,7 +6,6 @@
   versions: ["0.1-27"]
   size: 42000000
   cmd: [nginx, -g, daemon off;]
-  stopSignal: QUIT
   expose: [80]
   shell: dash
   bash: true
@@ -40,6 +39,7 @@
   tags: [latest]
   aliases: [k8s.gcr.io/hpa-example]
   size: 191000000
+  workingDir: /var/www/html
   cmd: [apache2-foreground]
   stopSignal: WINCH
   expose: [80]
@@ -61,8 +61,9 @@
   tags: ["1.0"]
   aliases: [us-docker.pkg.dev/google-samples/containers/gke/hello-app]
   size: 5500000
+  user: nonroot:nonroot
   env: {VERSION: 1.0.0}
-  entrypoint: [/hello-app]
+  cmd: [/hello-app]
   programs:
   - path: /hello-app
     log: [{text: "Server listening on port ${env:PORT:-8080}", stderr: true, after: 5ms}]
@@ -76,8 +77,9 @@
   tags: ["2.0"]
   aliases: [us-docker.pkg.dev/google-samples/containers/gke/hello-app]
   size: 5500000
+  user: nonroot:nonroot
   env: {VERSION: 2.0.0}
-  entrypoint: [/hello-app]
+  cmd: [/hello-app]
   programs:
   - path: /hello-app
     log: [{text: "Server listening on port ${env:PORT:-8080}", stderr: true, after: 5ms}]
@@ -154,6 +156,7 @@
   tags: [v3, v4, v5]
   aliases: [gcr.io/google_samples/gb-frontend, us-docker.pkg.dev/google-samples/containers/gke/gb-frontend]
   size: 180000000
+  entrypoint: [docker-php-entrypoint]
   cmd: [apache2-foreground]
   stopSignal: WINCH
   expose: [80]
@@ -181,6 +184,7 @@
         };
       </script>
   programs:
+  - {path: /usr/local/bin/docker-php-entrypoint, thenArguments: true}
   - path: /usr/local/bin/apache2-foreground
     builtin: guestbook
     listen: [{port: 80, after: 300ms}]
@@ -193,6 +197,7 @@
   tags: [v1, v2]
   aliases: [gcr.io/google_samples/gb-redis-follower, us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower]
   size: 38000000
+  entrypoint: [docker-entrypoint.sh]
   cmd: [/run.sh]
   expose: [6379]
   shell: dash
@@ -209,6 +214,7 @@
         case $GET_HOSTS_FROM in env) leader=$REDIS_LEADER_SERVICE_HOST ;; *) leader=redis-leader ;; esac
         exec redis-server --replicaof "$leader" 6379
   programs:
+  - {path: /usr/local/bin/docker-entrypoint.sh, thenArguments: true, optionsFor: redis-server}
   - {path: /usr/local/bin/redis-server, keeps: redis, memory: {start: 5Mi}, cpu: {idle: 2m}}
 
 - name: perl
@@ -282,6 +288,7 @@
   tags: [v12, v13, v14]
   env: {PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/apache-cassandra/bin"}
   size: 127000000
+  volumes: [/cassandra_data]
   cmd: [/run.sh]
   expose: [7000, 7001, 7199, 9042]
   shell: dash
@@ -492,12 +499,14 @@
   about: An nginx that says which Pod has answered.
   tags: ["0.4", plain-text, latest]
   size: 12000000
+  entrypoint: [/docker-entrypoint.sh]
   cmd: [nginx, -g, daemon off;]
   stopSignal: QUIT
   expose: [80]
   shell: ash
   tools: busybox
   programs:
+  - {path: /docker-entrypoint.sh, thenArguments: true}
   - path: /usr/sbin/nginx
     requestLog: '${from} - - "${method} ${path} HTTP/1.1" ${status}'
     listen: [{port: 80, after: 50ms, routes: [{path: "*", body: "Server address: ${ip}:80\nServer name: ${hostname}\nURI: ${path}\n"}]}]

@@ -116,7 +116,7 @@
   shell: ash
   bash: true
   tools: busybox
-  extraTools: [curl, dig, host, nslookup, conntrack, dmesg, getent, ip, netstat, ping, ss]
+  extraTools: [curl, dig, host, nslookup, conntrack, dmesg, getent, ip, iptables, iptables-save, ipvsadm, netstat, ping, ss]
   workingDir: /root
 
 - name: registry.k8s.io/e2e-test-images/jessie-dnsutils
@@ -124,7 +124,7 @@
   tags: ["1.3", "1.7"]
   versions: ["1.0-7"]
   size: 110000000
-  entrypoint: [sleep, infinity]
+  cmd: [bash]
   shell: dash
   bash: true
   tools: gnu
@@ -149,7 +149,7 @@
   tags: ["3.6.6-0"]
   versions: ["3.0-7.0-30"]
   size: 23000000
-  entrypoint: [/usr/local/bin/etcd]
+  cmd: [/usr/local/bin/etcd]
   extraTools: [/usr/local/bin/etcdctl, /usr/local/bin/etcdutl]
   directories: [/tmp, /var/lib/etcd]
   programs:
@@ -168,8 +168,9 @@
   tags: ["v1.36.2"]
   versions: ["v1.24-36.0-9"]
   size: 29000000
-  entrypoint: [/usr/local/bin/kube-apiserver]
+  entrypoint: [/go-runner]
   programs:
+  - {path: /go-runner, thenArguments: true}
   - path: /usr/local/bin/kube-apiserver
     memory: {start: 280Mi}
     cpu: {idle: 60m}
@@ -180,8 +181,9 @@
   tags: ["v1.36.2"]
   versions: ["v1.24-36.0-9"]
   size: 24000000
-  entrypoint: [/usr/local/bin/kube-controller-manager]
+  entrypoint: [/go-runner]
   programs:
+  - {path: /go-runner, thenArguments: true}
   - path: /usr/local/bin/kube-controller-manager
     memory: {start: 60Mi}
     cpu: {idle: 20m}
@@ -192,8 +194,9 @@
   tags: ["v1.36.2"]
   versions: ["v1.24-36.0-9"]
   size: 18000000
-  entrypoint: [/usr/local/bin/kube-scheduler]
+  entrypoint: [/go-runner]
   programs:
+  - {path: /go-runner, thenArguments: true}
   - path: /usr/local/bin/kube-scheduler
     memory: {start: 30Mi}
     cpu: {idle: 5m}
@@ -202,7 +205,7 @@
 - name: registry.k8s.io/metrics-server/metrics-server
   about: Asks the kubelets what nodes and Pods use, and answers for metrics.k8s.io.
   tags: [v0.7.2, v0.8.0, v0.8.1]
-  versions: ["v0.3-8.0-7"]
+  versions: ["v0.3-9.0-7"]
   size: 22500000
   entrypoint: [/metrics-server]
   user: "65534"
@@ -227,6 +230,7 @@
   about: The monitoring of old clusters, retired since 1.13; what it remembers grows with the cluster.
   tags: [v1.5.4, v1.5.3, v1.4.3]
   size: 28000000
+  user: "65534:65534"
   entrypoint: [/heapster]
   programs:
   - path: /heapster
@@ -278,7 +282,7 @@
   tags: [v3.31.2, v3.30.3]
   versions: ["v3.0-32.0-8"]
   size: 156000000
-  entrypoint: [start_runit]
+  cmd: [start_runit]
   programs:
   - path: /usr/sbin/start_runit
     component: calico-node
@@ -341,9 +345,9 @@
   about: The CSI driver for Amazon EBS, with its sidecars.
   tags: [v1.45.0]
   size: 30000000
-  entrypoint: [/aws-ebs-csi-driver]
+  entrypoint: [/bin/aws-ebs-csi-driver]
   programs:
-  - path: /aws-ebs-csi-driver
+  - path: /bin/aws-ebs-csi-driver
     component: ebs.csi.aws.com
     memory: {start: 25Mi}
     cpu: {idle: 2m}
@@ -365,8 +369,9 @@
   about: kube-proxy; it reads its mode from its configuration file when it starts.
   tags: [v1.36.2]
   size: 30000000
-  entrypoint: [/usr/local/bin/kube-proxy]
+  entrypoint: [/go-runner]
   programs:
+  - {path: /go-runner, thenArguments: true}
   - path: /usr/local/bin/kube-proxy
     component: kube-proxy
     memory: {start: 25Mi}
@@ -403,7 +408,11 @@
   tags: [v1.14.0, v1.13.3]
   versions: ["v1.0-15.0-9"]
   size: 108000000
+  user: www-data
+  users: {www-data: 101}
+  workingDir: /etc/nginx
   entrypoint: [/usr/bin/dumb-init, --]
+  cmd: [/nginx-ingress-controller]
   files: {/etc/admission.yaml: "[]\n"}
   programs:
   # dumb-init hands on whatever it is told; the controller under it is what matters.
@@ -509,6 +518,7 @@
   tags: [v1.14.2, v1.13.1, v1.12.1]
   versions: ["v1.6-14.0-9"]
   size: 22300000
+  user: "65532:65532"
   entrypoint: [/coredns]
   programs:
   - path: /coredns
@@ -572,6 +582,7 @@
   tags: [v0.84.0]
   versions: ["v0.40-93.0-3"]
   size: 14500000
+  user: nobody
   entrypoint: [/bin/prometheus-config-reloader]
   programs:
   - path: /bin/prometheus-config-reloader

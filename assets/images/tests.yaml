@@ -82,11 +82,10 @@
   tags: ["1.14-4", "1.15-4"]
   versions: ["1.14-28.0"]
   size: 40000000
-  entrypoint: [nginx, -g, daemon off;]
-  stopSignal: QUIT
+  cmd: [nginx, -g, daemon off;]
   expose: [80]
-  shell: dash
-  tools: gnu
+  shell: ash
+  tools: busybox
   programs:
   - path: /usr/sbin/nginx
     listen:
@@ -128,7 +127,7 @@
   about: Uses processors (-cpus) and memory (-mem-total), as the pages of the documentation about CPU use it.
   tags: [latest]
   size: 2400000
-  entrypoint: [/stress]
+  entrypoint: [/stress, -logtostderr]
   programs:
   - path: /stress
     log:
@@ -143,7 +142,8 @@
   tags: ["1.7"]
   versions: ["1.0-8"]
   size: 49000000
-  entrypoint: [/agnhost, test-webserver]
+  entrypoint: [/agnhost]
+  cmd: [test-webserver]
   shell: ash
   tools: busybox
   files: {/data.json: "{\n  \"image\": \"nautilus.jpg\"\n}\n"}
@@ -155,7 +155,8 @@
   tags: ["1.7"]
   versions: ["1.0-8"]
   size: 49000000
-  entrypoint: [/agnhost, test-webserver]
+  entrypoint: [/agnhost]
+  cmd: [test-webserver]
   shell: ash
   tools: busybox
   files: {/data.json: "{\n  \"image\": \"kitten.jpg\"\n}\n"}
@@ -178,7 +179,7 @@
   tags: ["1.3"]
   versions: ["1.0-4"]
   size: 3200000
-  cmd: [/usr/local/bin/nnp]
+  cmd: [nnp]
   shell: ash
   tools: busybox
   programs:

@@ -224,7 +224,8 @@ fn user_id(user: &str) -> u32 {
         "" | "root" => 0,
         "nginx" => 101,
         "postgres" | "redis" => 999,
-        "nobody" | "nonroot" => 65_532,
+        "nobody" => 65_534,
+        "nonroot" => 65_532,
         name => name.parse().unwrap_or(1_000),
     }
 }

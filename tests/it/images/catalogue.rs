@@ -96,3 +96,32 @@ fn the_images_of_the_kubernetes_tests_exist() {
         );
     }
 }
+
+#[test]
+fn arguments_replace_the_cmd_of_system_and_test_images() {
+    let mut run = Transcript::new();
+    for (name, image, rest) in [
+        ("dnsutils", "e2e-test-images/jessie-dnsutils:1.3", "args: [sleep, 1d]"),
+        ("etcd", "etcd:3.5.1-0", "args: [etcdctl, version]"),
+        ("nginx", "e2e-test-images/nginx:1.14-4", "args: [sh, -c, 'exit 3']"),
+        ("scheduler", "kube-scheduler:v1.36.2", "args: [kube-scheduler]"),
+    ] {
+        run.pod(name, &format!("image: 'registry.k8s.io/{image}', {rest}"), "");
+    }
+    run.pod("hello", "image: 'gcr.io/google-samples/hello-app:1.0', securityContext: {runAsNonRoot: true}", "");
+    run.pod("mysql", "image: 'mysql:8.4', args: [--port=3307], env: [{name: MYSQL_ROOT_PASSWORD, value: a}]", "");
+    run.wait(20);
+    run.states();
+    run.kubectl("get pod hello -o jsonpath={..waiting.message}");
+    run.shell("mysql", r"tr '\0' ' ' < /proc/1/cmdline");
+    insta::assert_snapshot!(run.text);
+}
+
+#[test]
+fn debian_variants_exist_by_rule() {
+    use podlab::machine::image::{Catalogue, Reference};
+    let catalogue = Catalogue::built_in().unwrap();
+    let exists = |name| catalogue.get(&Reference::parse(name).unwrap()).is_some();
+    assert!(["python:3.12.4-slim", "python:3.12.4-slim-bookworm", "redis:7.2.5-bookworm"].into_iter().all(exists));
+    assert!(!exists("redis:7.2.5-bookwork"));
+}
