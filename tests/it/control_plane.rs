@@ -18,7 +18,7 @@ fn cluster(masters: u32, set_up: impl FnOnce(&mut ClusterSpec)) -> Cluster {
 }
 
 /// Runs a script as in a scenario's solution. `problems` lists what the etcd view would complain of.
-fn play(cluster: &mut Cluster, script: &str) -> String {
+pub(crate) fn play(cluster: &mut Cluster, script: &str) -> String {
     let mut transcript = String::new();
     for line in script.trim().lines().map(str::trim) {
         transcript += &format!("$ {line}\n");

@@ -296,6 +296,7 @@ impl Cluster {
     }
 
     pub(crate) fn stop_component(&mut self, component: ComponentName, host: &str, cause: CauseId) {
+        self.set_service_running(component, host, false);
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
             (ComponentName::Kubelet, _, Some(node)) => self.stop_actor(self.nodes[node].actor),
             (ComponentName::KubeProxy, _, Some(node)) => {
@@ -311,6 +312,7 @@ impl Cluster {
     }
 
     pub(crate) fn start_component(&mut self, component: ComponentName, host: &str) {
+        self.set_service_running(component, host, true);
         match (component, self.find_control_plane_node(host), self.nodes.find(host)) {
             (ComponentName::Kubelet, _, Some(node)) if !self.actors[self.nodes[node].actor].is_up => {
                 self.boot_kubelet(node)

@@ -1,8 +1,9 @@
 //! Administering a machine: logging in with `ssh`, and the tools that act on its packages, kubelet and control plane.
 //!
-//! Reading order: `ssh`, `scp`, `systemd`, `apt`, `kubeadm`.
+//! Reading order: `ssh`, `scp`, `systemd`, `kube_proxy`, `apt`, `kubeadm`.
 
 mod apt;
+mod kube_proxy;
 mod kubeadm;
 mod scp;
 pub(crate) mod ssh;
@@ -46,14 +47,26 @@ fn only_modelled(usage: &str) -> HostReply {
 
 impl Cluster {
     fn host(&mut self, node: NodeIndex) -> &mut Host {
-        let version = self.nodes[node].config.version;
-        let fresh =
-            || Host { packages: apt::Packages::new(version), rotates_certificate: true, journal: VecDeque::new() };
-        self.hosts.changed.entry(node).or_insert_with(fresh)
+        if !self.hosts.changed.contains_key(&node) {
+            let packages = apt::Packages::new(self.nodes[node].config.version);
+            let journal = VecDeque::from([self.kubelet_flags_line(node)]);
+            self.hosts.changed.insert(node, Host { packages, rotates_certificate: true, journal });
+        }
+        self.hosts.changed.get_mut(&node).expect("inserted above")
+    }
+
+    /// Names the devices that the network plugin of a machine creates.
+    pub(crate) fn install_network_devices(&mut self, node: NodeIndex) {
+        if let Some(plugin) = self.networking.fabric.plugin(&self.nodes[node].name) {
+            let system = self.nodes[node].machine.host_system_mut();
+            (system.veth_prefix, system.bridge) = (plugin.model().host_side, plugin.model().bridge);
+        }
     }
 
     /// What `kubeadm init` and `kubeadm join` leave on a machine, apart from the manifests.
     pub(crate) fn install_host_files(&mut self, node: NodeIndex, pool: &NodePool) {
+        self.install_services(node);
+        self.install_network_devices(node);
         self.install_kubelet_configuration(
             node,
             pool.kubelet.as_ref().is_none_or(|kubelet| kubelet.rotate_certificates),
@@ -77,6 +90,9 @@ impl Cluster {
             "kubeadm" => self.kubeadm(node, &args, call),
             "systemctl" => self.systemctl(node, &args, cause),
             "journalctl" => self.journalctl(node, &args),
+            "iptables" => self.iptables(node, &args),
+            "iptables-save" => self.iptables_save(node, &args),
+            "ipvsadm" => self.ipvsadm(node, &args),
             "kubelet" if args == ["--version"] => {
                 HostReply::done(format!("Kubernetes {}\n", self.host(node).packages.version("kubelet")))
             }

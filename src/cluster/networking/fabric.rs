@@ -171,6 +171,7 @@ impl Cluster {
         self.networking.fabric.plugins.insert(Arc::clone(&node), plugin);
         let mtu = self.networking.fabric.pod_mtu(plugin);
         self.nodes[node_index].machine.set_pod_mtu(mtu);
+        self.install_network_devices(node_index);
         let network = NodeNetwork { plugin: plugin.model().name, ..NodeNetwork::default() };
         self.set_node_network(node_index, network, cause);
         self.record(cause, plugin.model().title, "install", &node, "the network plugin of the machine is set up");

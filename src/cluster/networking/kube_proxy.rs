@@ -18,6 +18,7 @@ impl Cluster {
     pub(crate) fn on_kube_proxy_started(&mut self, node_index: NodeIndex, container: ContainerId) {
         let (now, node) = (self.now, Arc::clone(&self.nodes[node_index].name));
         let (machine, network) = (&mut self.nodes[node_index].machine, &mut self.networking.services);
+        machine.host_system_mut().kube_proxy = None;
         let file = machine.read_file(now, container, CONFIG_FILE);
         let file = file.map_err(|_| format!("failed complete: open {CONFIG_FILE}: no such file or directory"));
         match file.and_then(|file| configured_mode(&String::from_utf8_lossy(&file), self.spec.kube_proxy.mode)) {

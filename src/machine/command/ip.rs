@@ -1,18 +1,10 @@
-//! `ip`: the addresses and routes of the Pod.
+//! `ip`: the addresses and routes of the Pod or the machine.
 //!
 //! Shows what the CNI bridge plugin sets up: `eth0` in a /24 whose first address is the default gateway.
 
-use std::net::{IpAddr, Ipv4Addr};
-
 use super::Context;
+use super::interface::{Interface, in_subnet, interfaces};
 use crate::image::executable::Flavour;
-
-/// The Pod's address and that of its bridge.
-fn addresses(context: &Context<'_, '_>) -> Option<(Ipv4Addr, Ipv4Addr)> {
-    let IpAddr::V4(pod_ip) = context.kernel.sandbox.config.ip? else { return None };
-    let [one, two, three, _] = pod_ip.octets();
-    Some((pod_ip, Ipv4Addr::new(one, two, three, 1)))
-}
 
 /// `ip [-4] [-br] addr|link|route`
 pub fn ip(context: &mut Context<'_, '_>) -> i32 {
@@ -54,16 +46,17 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
     if with_addresses {
         text += &format!("    inet 127.0.0.1/8 scope host lo\n{forever}");
     }
-    if let Some((pod_ip, _)) = addresses(context) {
-        let [one, two, three, four] = pod_ip.octets();
-        let mtu = context.kernel.shared.pod_mtu;
+    for interface in interfaces(context.kernel) {
+        let (label, Interface { index, name, peer, master, mtu, mac, address }) = (interface.label(), interface);
+        let master = if master.is_empty() { String::new() } else { format!("master {master} ") };
+        let flags = if is_gnu || peer.is_none() { "" } else { ",M-DOWN" };
+        let group = if peer.is_some() { group } else { "" };
         text += &format!(
-            "2: eth0@if{}: <BROADCAST,MULTICAST,UP,LOWER_UP{}> mtu {mtu} qdisc noqueue {eth}\n    link/ether 0a:58:{one:02x}:{two:02x}:{three:02x}:{four:02x} brd ff:ff:ff:ff:ff:ff{group}\n",
-            u32::from(four) + 3,
-            if is_gnu { "" } else { ",M-DOWN" },
+            "{index}: {label}: <BROADCAST,MULTICAST,UP,LOWER_UP{flags}> mtu {mtu} qdisc noqueue {master}{eth}\n"
         );
-        if with_addresses {
-            text += &format!("    inet {pod_ip}/24 brd {one}.{two}.{three}.255 scope global eth0\n{forever}");
+        text += &format!("    link/ether {mac} brd ff:ff:ff:ff:ff:ff{group}\n");
+        if let Some(ip) = address.filter(|_| with_addresses) {
+            text += &format!("    inet {ip}/24 brd {} scope global {name}\n{forever}", in_subnet(ip, 255));
         }
     }
     context.print(&text);
@@ -72,22 +65,29 @@ fn print_links(context: &mut Context<'_, '_>, with_addresses: bool) -> i32 {
 
 fn print_brief(context: &mut Context<'_, '_>) -> i32 {
     context.print("lo               UNKNOWN        127.0.0.1/8 \n");
-    if let Some((pod_ip, _)) = addresses(context) {
-        let line = format!("{:<16} UP             {pod_ip}/24 \n", "eth0@if3");
-        context.print(&line);
+    for interface in interfaces(context.kernel) {
+        let address = interface.address.map(|ip| format!("{ip}/24 ")).unwrap_or_default();
+        context.print_line(&format!("{:<16} UP             {address}", interface.label()));
     }
     0
 }
 
 /// `ip route`, `netstat -r`
 pub(super) fn print_routes(context: &mut Context<'_, '_>) -> i32 {
-    if let Some((pod_ip, bridge)) = addresses(context) {
-        let [one, two, three, _] = pod_ip.octets();
-        let kernel = if context.flavour == Flavour::Gnu { "proto kernel " } else { "" };
-        let text = format!(
-            "default via {bridge} dev eth0 \n{one}.{two}.{three}.0/24 dev eth0 {kernel}scope link  src {pod_ip} \n"
-        );
-        context.print(&text);
+    let kernel = if context.flavour == Flavour::Gnu { "proto kernel " } else { "" };
+    // Machines are numbered from 1, so their router has the last address.
+    let gateway = if context.kernel.sandbox.config.host_network { 254 } else { 1 };
+    for Interface { name, address, .. } in interfaces(context.kernel) {
+        let Some(ip) = address else { continue };
+        if name == "eth0" {
+            context.print_line(&format!("default via {} dev eth0 ", in_subnet(ip, gateway)));
+        }
+        context.print_line(&format!("{}/24 dev {name} {kernel}scope link  src {ip} ", in_subnet(ip, 0)));
+    }
+    if context.kernel.shared.system.bridge.is_empty() {
+        for veth in context.kernel.veths() {
+            context.print_line(&format!("{} dev {} scope link ", veth.pod, veth.name));
+        }
     }
     0
 }

@@ -115,6 +115,13 @@ fn send(context: &mut Context<'_, '_>, operand: &str, signal: Option<Signal>) ->
         return Err(code);
     };
     let pid = u32::try_from(number.unsigned_abs()).unwrap_or(u32::MAX);
+    if let Some(error) = context.kernel.daemon_signal_error(pid) {
+        if signal.is_none() {
+            return Ok(());
+        }
+        context.print_error(&error);
+        return Err(1);
+    }
     let target = context.kernel.sandbox.find(namespace, pid).filter(|process| process.is_alive()).map(|p| p.host);
     let others = context.kernel.shared.other_sandboxes.iter().flat_map(|other| other.processes.values());
     let target = target.or_else(|| others.into_iter().find(|it| it.host.0 == pid && it.is_alive()).map(|it| it.host));

@@ -17,6 +17,7 @@ pub mod expr;
 pub mod files;
 pub mod filter;
 mod format;
+mod interface;
 pub mod ip;
 mod job;
 pub mod kill;
@@ -191,6 +192,7 @@ pub fn run_immediate(context: &mut Context<'_, '_>) -> Option<i32> {
         "df" => mounts::df(context),
         "ss" => netstat::ss(context),
         "netstat" => netstat::netstat(context),
+        "ifconfig" => interface::ifconfig(context),
         "ip" => ip::ip(context),
         "sysctl" => sysctl::sysctl(context),
         "stat" => stat::stat(context),

@@ -5,6 +5,7 @@ use super::filter::arguments::Arguments;
 use super::{Context, system_info};
 use crate::cri::SignalSender;
 use crate::image::executable::Flavour;
+use crate::kernel::host_system::Daemon;
 use crate::kernel::process::{HostPid, ProcessState};
 use crate::kernel::{Kernel, Process, Sandbox};
 use crate::signal::Signal;
@@ -70,8 +71,26 @@ pub(super) fn process_rows(host: HostPid, kernel: &mut Kernel<'_>) -> Vec<Proces
             row.parent = parent.map_or(0, |parent| parent.0);
         }
     }
+    rows.extend(kernel.daemons().into_iter().map(daemon_row));
     rows.sort_by_key(|row| row.pid);
     rows
+}
+
+/// Services use none of the machine's memory or CPU.
+fn daemon_row(daemon: Daemon) -> ProcessRow {
+    ProcessRow {
+        host: HostPid(daemon.pid),
+        pid: daemon.pid,
+        parent: 1,
+        user: "root".to_owned(),
+        name: daemon.name.to_owned(),
+        command: daemon.command,
+        state: 'S',
+        cpu_milli: 0,
+        cpu_micros: 0,
+        memory: 0,
+        started_at: START_UNIX_SECONDS + i64::try_from(daemon.started_at.as_secs()).unwrap_or(0),
+    }
 }
 
 /// `ps`: every process of the namespace, as busybox shows them, or as procps does with `-ef`, `aux` and `-o`.
@@ -274,6 +293,10 @@ pub fn pgrep(context: &mut Context<'_, '_>) -> i32 {
         rows.iter().filter(|row| row.host != caller && row.state != 'Z' && pattern.is_match(&text(row))).collect();
     let sender = context.kernel.sandbox.processes.get(&caller).map(|process| (process.pid, process.cause));
     for row in &found {
+        if signals && let Some(error) = context.kernel.daemon_signal_error(row.pid) {
+            context.print_error(&error);
+            continue;
+        }
         match sender {
             Some(_) if signals && !context.kernel.may_signal(context.host, row.host) => {
                 context.print_error(&format!("killing pid {} failed: {}", row.pid, crate::fs::Errno::NotPermitted))

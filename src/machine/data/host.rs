@@ -6,8 +6,19 @@ use serde::{Deserialize, Serialize};
 
 use podlab_engine::SimDuration;
 
-pub const TOOLS: [&str; 8] =
-    ["apt", "apt-cache", "apt-get", "apt-mark", "journalctl", "kubeadm", "kubelet", "systemctl"];
+pub const TOOLS: [&str; 11] = [
+    "apt",
+    "apt-cache",
+    "apt-get",
+    "apt-mark",
+    "iptables",
+    "iptables-save",
+    "ipvsadm",
+    "journalctl",
+    "kubeadm",
+    "kubelet",
+    "systemctl",
+];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HostCall {

@@ -11,9 +11,31 @@ use super::tree::{Content, Directory, File, Meta, Node};
 use crate::image::executable::{Dialect, Executable, Flavour, Tool};
 
 /// Installed in addition to the GNU tools.
-const EXTRA_TOOLS: [&str; 15] = [
-    "crictl", "curl", "etcdctl", "etcdutl", "free", "ip", "netstat", "openssl", "pgrep", "pidof", "ping", "pkill",
-    "ps", "ss", "top",
+const EXTRA_TOOLS: [&str; 24] = [
+    "conntrack",
+    "crictl",
+    "curl",
+    "dig",
+    "dmesg",
+    "etcdctl",
+    "etcdutl",
+    "free",
+    "host",
+    "ifconfig",
+    "ip",
+    "nc",
+    "netstat",
+    "nslookup",
+    "openssl",
+    "pgrep",
+    "pidof",
+    "ping",
+    "pkill",
+    "ps",
+    "ss",
+    "sysctl",
+    "top",
+    "wget",
 ];
 
 const SCRIPTS: [(&str, &str); 3] = [

@@ -244,6 +244,9 @@ impl View<'_> {
             };
             let mut inner = path::parts(&format!("/{base}"), &mount.sub_path);
             inner.extend_from_slice(&parts[length..]);
+            if tree == Tree::Host && self.generated.is_some() && mount_depth("/sys/devices", &inner).is_some() {
+                return ResolvedPath { tree: Tree::Generated, parts: inner, is_read_only: true };
+            }
             return ResolvedPath { tree, parts: inner, is_read_only: mount.read_only };
         }
         if let Some(tree) = self.runtime_tree(parts) {

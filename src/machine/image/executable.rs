@@ -131,8 +131,8 @@ const COMMON: &[&str] = &[
 
 /// Additional tools in busybox.
 const BUSYBOX: &[&str] = &[
-    "free", "hexdump", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep", "pidof", "ping", "pkill", "ps",
-    "sysctl", "top", "wget",
+    "free", "hexdump", "ifconfig", "ip", "kill", "killall", "nc", "netstat", "nslookup", "pgrep", "pidof", "ping",
+    "pkill", "ps", "sysctl", "top", "wget",
 ];
 
 /// Additional tools in a slim GNU image.

@@ -10,6 +10,7 @@ pub mod cpu;
 pub mod descriptor;
 pub mod exec;
 pub mod exit;
+pub mod host_system;
 pub mod line_editor;
 pub(crate) mod mount_table;
 mod permission;

@@ -1,4 +1,4 @@
-//! Pseudo files generated on read: `/proc` and `/sys/fs/cgroup`.
+//! Pseudo files generated on read: `/proc` and `/sys`.
 //!
 //! **Not modelled.** Nothing can be written there; files that are not named here do not exist.
 
@@ -48,6 +48,7 @@ impl Kernel<'_> {
         let visible = || self.sandbox.processes.values().filter(|process| process.namespace == reader.namespace);
         let mut paths = Vec::from(SYSTEM_FILES.map(|name| format!("/proc/{name}")));
         paths.extend(CGROUP_FILES.map(|name| format!("/sys/fs/cgroup/{name}")));
+        paths.extend(self.hairpin_files());
         paths.extend(self.sysctls().keys().map(|name| format!("/proc/sys/{}", name.replace('.', "/"))));
         paths.extend(visible().flat_map(|process| PROCESS_FILES.map(|name| format!("/proc/{}/{name}", process.pid))));
         let files: Vec<_> =
@@ -111,6 +112,9 @@ impl Kernel<'_> {
         let process = self.sandbox.processes.get(&reader)?;
         if let Some(name) = path.strip_prefix("/sys/fs/cgroup/") {
             return self.cgroup_file(self.sandbox.containers.get(&process.container?)?, name);
+        }
+        if path.starts_with("/sys/devices/") {
+            return self.hairpin_files().iter().any(|file| file == path).then(|| "1\n".to_owned());
         }
         let path = path.strip_prefix("/proc/")?;
         if let Some(name) = path.strip_prefix("sys/") {

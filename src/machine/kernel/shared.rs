@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::host_system::HostSystem;
 use super::process::HostPid;
 use super::sandbox::Sandbox;
 use crate::cri::{ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
@@ -44,6 +45,7 @@ pub struct Shared {
     /// Memory in use by containers.
     pub memory_used: u64,
     pub pod_mtu: u32,
+    pub system: HostSystem,
     /// The shared CPU pool; empty means all CPUs.
     pub shared_cpus: Vec<u32>,
     /// Filled only while a `hostPID` Pod runs.
@@ -76,6 +78,7 @@ impl Shared {
             memory_capacity: config.memory_bytes,
             memory_used: 0,
             pod_mtu: POD_MTU,
+            system: HostSystem::default(),
             shared_cpus: Vec::new(),
             other_sandboxes: Vec::new(),
             images: Vec::new(),

@@ -1,12 +1,22 @@
-//! Signal delivery from `hostPID` Pods to the processes of other Pods.
+//! What `hostPID` Pods share with the machine: its services, and signals to the processes of other Pods.
 //!
-//! **Not modelled.** The machine's own programs: systemd, the container runtime, the kubelet.
+//! **Not modelled.** The processes of systemd and the container runtime.
 
 use super::Machine;
 use crate::cri::SignalSender;
+use crate::kernel::host_system::HostSystem;
 use podlab_engine::SimTime;
 
 impl Machine {
+    #[must_use]
+    pub fn host_system(&self) -> &HostSystem {
+        &self.shared.system
+    }
+
+    pub fn host_system_mut(&mut self) -> &mut HostSystem {
+        &mut self.shared.system
+    }
+
     pub(super) fn deliver_cross_pod_signals(&mut self, now: SimTime) {
         for (host, signal, cause) in std::mem::take(&mut self.shared.outgoing_signals) {
             let target =

@@ -5,6 +5,7 @@ mod fabric;
 mod gateway;
 mod ingress;
 mod lost_requests;
+mod on_a_node;
 mod proxy;
 mod proxy_cost;
 mod reachability;

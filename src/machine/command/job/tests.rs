@@ -96,7 +96,7 @@ fn tools_of_debian_show_the_pod() {
     [exit 0]
     $ ip -br addr
     lo               UNKNOWN        127.0.0.1/8 
-    eth0@if3         UP             10.244.0.7/24 
+    eth0@if10        UP             10.244.0.7/24 
     [exit 0]
     ");
     insta::assert_snapshot!(transcript("ubuntu", &["free", "df -h /", "top -b -n 1", "ps -ef", "ps aux"]), @"
