@@ -98,6 +98,10 @@ fn equip_like_kind(spec: &mut ClusterSpec) {
     spec.born = Some(start_time(ADDON_SECONDS));
     spec.stand_in_images = true;
     spec.network = Some(NetworkSpec { plugin: Some(Plugin::Calico), mtu: None });
+    // Unlike in kind, the manifest of metrics-server works as it is published.
+    for pool in &mut spec.nodes {
+        pool.kubelet.get_or_insert_default().server_tls_bootstrap = true;
+    }
     let dns = if spec.addons.contains(&Addon::SkyDns) { Addon::SkyDns } else { Addon::CoreDns };
     for addon in [Addon::DefaultStorageClass, dns] {
         if !spec.addons.contains(&addon) {
@@ -210,4 +214,53 @@ fn inject_fault(session: &mut Session, line: &str) {
 fn spawn(name: &str, run: impl FnOnce() + Send + 'static) -> Result<(), Failure> {
     std::thread::Builder::new().name(name.to_owned()).spawn(run)?;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+    use podlab_cluster::{Cluster, Input};
+
+    use super::*;
+
+    fn served(flags: &str) -> Cluster {
+        let arguments = args::Arguments::parse_from(format!("podlab serve --nodes 1 {flags}").split_whitespace());
+        let Some(args::Command::Serve(serve)) = arguments.command else { panic!("{flags}") };
+        Session::open(scenario(&serve).unwrap(), 1).unwrap().cluster().clone()
+    }
+
+    /// The output after 10 s.
+    fn kubectl(cluster: &mut Cluster, line: &str, stdin: Option<&str>) -> String {
+        let (invocation, stdin) = (cluster.steps() + 1, stdin.map(str::to_owned));
+        cluster.submit(Input::Kubectl { invocation, line: line.to_owned(), files: Arc::default(), stdin });
+        cluster.run_until(cluster.now() + SimDuration::from_secs(10));
+        cluster.outcome_of(invocation).unwrap().1.to_owned()
+    }
+
+    #[test]
+    fn a_bare_cluster_enforces_network_policies_unless_it_is_like_kubeadm() {
+        let policy = "apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: access}\n\
+                      spec: {podSelector: {}, ingress: [{from: [{podSelector: {matchLabels: {access: a}}}]}]}";
+        for (flags, without_label) in [("", "timed out"), ("--like kubeadm", "file exists")] {
+            let cluster = &mut served(flags);
+            kubectl(cluster, "run web --image=nginx --port=80 --expose", None);
+            kubectl(cluster, "run client --image=busybox:1.36 -- sleep 1d", None);
+            kubectl(cluster, "apply -f -", Some(policy));
+            for expected in [without_label, "file exists"] {
+                let output = kubectl(cluster, "exec client -- wget --spider --timeout=1 web", None);
+                assert!(output.contains(expected), "{flags}: {output}");
+                kubectl(cluster, "label pod client access=a", None);
+            }
+        }
+    }
+
+    #[test]
+    fn metrics_server_can_verify_the_kubelets_of_a_bare_cluster() {
+        let manifest = include_str!("../../assets/addons/metrics-server.yaml").replace("- --kubelet-insecure-tls", "");
+        let cluster = &mut served("");
+        kubectl(cluster, "apply -f -", Some(&manifest));
+        cluster.run_until(cluster.now() + SimDuration::from_secs(45));
+        let output = kubectl(cluster, "top nodes --no-headers", None);
+        assert!(output.starts_with("node-1 "), "{output}");
+    }
 }

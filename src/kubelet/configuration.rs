@@ -51,6 +51,9 @@ pub struct KubeletConfiguration {
     pub serialize_image_pulls: bool,
     /// Whether the kubelet renews its client certificate before it expires.
     pub rotate_certificates: bool,
+    /// Whether the cluster has signed the kubelet's serving certificate, so that metrics-server can verify it.
+    #[serde(rename = "serverTLSBootstrap", skip_serializing_if = "std::ops::Not::not")]
+    pub server_tls_bootstrap: bool,
     /// How many processes a Pod may have; -1: as many as the machine.
     pub pod_pids_limit: i64,
     /// `none`, or `static`: who asks for whole processors in a Guaranteed Pod has them for itself.
@@ -109,6 +112,7 @@ impl Default for KubeletConfiguration {
             crash_loop_back_off: CrashLoopBackOff::default(),
             serialize_image_pulls: true,
             rotate_certificates: true,
+            server_tls_bootstrap: false,
             pod_pids_limit: -1,
             cpu_manager_policy: "none".into(),
             reserved_system_cpus: String::new(),
@@ -131,6 +135,7 @@ pub struct Settings {
     pub shutdown: Vec<ShutdownGroup>,
     pub longest_restart: SimDuration,
     pub serialize_pulls: bool,
+    pub server_tls_bootstrap: bool,
     /// The highest number of processes in a Pod.
     pub pids_limit: Option<u64>,
     /// With the CPU manager policy `static`: the number of CPUs, from 0, that are reserved for the system.
@@ -149,6 +154,7 @@ impl Default for Settings {
             shutdown: Vec::new(),
             longest_restart: SimDuration::from_secs(300),
             serialize_pulls: true,
+            server_tls_bootstrap: false,
             pids_limit: None,
             reserved_cpus: None,
         })
@@ -182,6 +188,7 @@ impl KubeletConfiguration {
             shutdown: self.shutdown_groups()?,
             longest_restart,
             serialize_pulls: self.serialize_image_pulls,
+            server_tls_bootstrap: self.server_tls_bootstrap,
             pids_limit: u64::try_from(self.pod_pids_limit).ok().filter(|limit| *limit > 0),
             reserved_cpus: self.reserved_cpus()?,
         })

@@ -115,7 +115,8 @@ impl Cluster {
             return failed(&format!("dial tcp {address}:{KUBELET_PORT}: connect: connection refused"));
         }
         // A kubelet signs its certificate itself unless its configuration says `serverTLSBootstrap`.
-        if !self.monitoring.metrics_servers[index].server.skips_tls_verify() {
+        let is_signed = self.nodes[target].config.settings.server_tls_bootstrap;
+        if !is_signed && !self.monitoring.metrics_servers[index].server.skips_tls_verify() {
             return failed(&format!(
                 "tls: failed to verify certificate: x509: cannot validate certificate for {address} because it doesn't contain any \
                  IP SANs"
