@@ -201,3 +201,17 @@ fn a_prometheus_calls_when_customers_get_errors_and_stops_when_they_do_not() {
     wait(&mut cluster, 120);
     assert!(cluster.pages().iter().all(|page| !page.is_firing()));
 }
+
+#[test]
+fn a_metric_without_an_adapter_blocks_scaling_down_but_not_up() {
+    let script = r#"
+        kubectl create deployment shop --image=vish/stress --replicas=2 -- /stress -cpus 1
+        kubectl autoscale deployment shop --max=3 --cpu=10000m
+        kubectl patch hpa shop --type=json -p '[{"op": "add", "path": "/spec/metrics/1", "value": {"type": "Object", "object": {"metric": {"name": "hits"}, "describedObject": {"kind": "Service", "name": "shop"}, "target": {"type": "Value", "value": "10.5"}}}}]'
+        wait 65s
+        kubectl describe hpa shop
+        kubectl patch hpa shop --type=json -p '[{"op": "add", "path": "/spec/metrics/0/resource/target/averageValue", "value": "100m"}]'
+        wait 35s
+        kubectl get hpa"#;
+    insta::assert_snapshot!(crate::control_plane::play(&mut cluster(vec![Addon::MetricsServer]), script));
+}

@@ -35,6 +35,7 @@ impl Strategy for HorizontalPodAutoscaler {
                 ..MetricSpec::default()
             }]);
         }
+        spec.metrics.iter_mut().flatten().for_each(canonicalize_target);
         let Some(behavior) = &mut spec.behavior else { return };
         // Once `behavior` is set, both directions get default rules.
         let up = behavior.scale_up.get_or_insert_default();
@@ -89,6 +90,24 @@ impl Strategy for HorizontalPodAutoscaler {
             spec.behavior.iter().flat_map(|all| [("scaleUp", &all.scale_up), ("scaleDown", &all.scale_down)])
         {
             rules.iter().for_each(|rules| validate_rules(rules, behavior.child(name), errors));
+        }
+    }
+}
+
+/// `10.5` is stored as `10500m`.
+fn canonicalize_target(metric: &mut MetricSpec) {
+    let targets = [
+        metric.resource.as_mut().map(|source| &mut source.target),
+        metric.container_resource.as_mut().map(|source| &mut source.target),
+        metric.pods.as_mut().map(|source| &mut source.target),
+        metric.object.as_mut().map(|source| &mut source.target),
+        metric.external.as_mut().map(|source| &mut source.target),
+    ];
+    for target in targets.into_iter().flatten() {
+        for quantity in target.value.iter_mut().chain(&mut target.average_value) {
+            if let Ok(text) = Quantity::canonical(&quantity.0) {
+                quantity.0 = text;
+            }
         }
     }
 }

@@ -148,7 +148,10 @@ fn failure(spec: &MetricSpec, namespace: &str) -> Failure {
             let about =
                 source.map(|it| format!("{} on {namespace} {}", it.described_object.kind, it.described_object.name));
             let about = about.unwrap_or_default();
-            let of = format!("failed to get object metric value: failed to get {name} object metric");
+            let mut of = "failed to get object metric value".to_owned();
+            if source.is_some_and(|it| it.target.type_ == "AverageValue") {
+                of += &format!(": failed to get {name} object metric");
+            }
             let why = format!("unable to get metric {name}: {about}/{CUSTOM}");
             Failure { reason: "FailedGetObjectMetric", why, of }
         }
