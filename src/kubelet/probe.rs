@@ -196,8 +196,7 @@ impl PodWorker {
             let asked = probe.grpc.as_ref().map(|grpc| IntOrString::Int(grpc.port));
             let Some(target) = target.cloned().or(asked) else { return };
             let Some(port) = port_number(&target, spec) else {
-                let text = format!("couldn't find port: {}", port_text(&target));
-                self.on_probe_result(slot, kind, ProbeResult::Unknown(text), scope);
+                self.on_probe_result(slot, kind, ProbeResult::Unknown(port_error(&target)), scope);
                 return;
             };
             let socket = match &probe.http_get {
@@ -366,9 +365,10 @@ pub(super) fn seconds(value: Option<i32>, default: u64) -> SimDuration {
     SimDuration::from_secs(value.map_or(default, |value| value.max(0) as u64))
 }
 
-fn port_text(port: &IntOrString) -> String {
+/// An unknown name is tried as a number. Source: `ResolveContainerPort` in `pkg/probe/util.go`.
+fn port_error(port: &IntOrString) -> String {
     match port {
-        IntOrString::Int(number) => number.to_string(),
-        IntOrString::String(name) => name.clone(),
+        IntOrString::Int(number) => format!("invalid port number: {number}"),
+        IntOrString::String(name) => format!("strconv.Atoi: parsing {name:?}: invalid syntax"),
     }
 }

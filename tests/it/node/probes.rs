@@ -120,3 +120,29 @@ fn a_grpc_probe_asks_the_health_service() {
     assert!(timeline.contains("Readiness probe failed: timeout: failed to connect service \"10.244."), "{timeline}");
     assert!(timeline.contains(":9999\" within 1s: context deadline exceeded"), "{timeline}");
 }
+
+/// The page "Run a Replicated Stateful Application" expects otherwise. containerd reports a missing executable as an error and
+/// not as an exit code, and `doProbe` in `pkg/kubelet/prober/worker.go` discards errors.
+#[test]
+fn a_probe_that_cannot_run_changes_nothing() {
+    let mut world = World::new();
+    world.apply(
+        Kind::Pod,
+        json!({"metadata": {"name": "db"}, "spec": {"containers": [
+        {"name": "app", "image": "busybox:1.36", "command": ["sleep", "600"],
+         "readinessProbe": {"exec": {"command": ["id"]}, "periodSeconds": 1},
+         "livenessProbe": {"tcpSocket": {"port": "sql"}, "periodSeconds": 1}}]}}),
+    );
+    world.run_for(4);
+    assert_eq!(world.exec("db", &["sh", "-c", "mv $(which id) /id.off"]), Ok((String::new(), 0)));
+    world.run_for(6);
+    assert!(world.pod("db").is_ready());
+    let timeline = world.take_timeline();
+    for text in [
+        "Readiness probe errored and resulted in unknown state: rpc error",
+        r#"exec: "id": executable file not found in $PATH"#,
+        r#"Liveness probe errored and resulted in unknown state: strconv.Atoi: parsing "sql": invalid syntax"#,
+    ] {
+        assert!(timeline.contains(text) && !timeline.contains("Killing"), "{timeline}");
+    }
+}
