@@ -153,6 +153,14 @@ fn containers_have_the_clock_of_the_api() {
 }
 
 #[test]
+fn ls_shows_the_time_of_date() {
+    let mut run = Transcript::new();
+    run.pod("box", r#"image: busybox, args: [sh, -c, 'touch f; ls -l f | grep -c "$(date "+%b %e %H:%M")"']"#, "");
+    run.wait(8);
+    assert_eq!(super::kubectl(&mut run.cluster, "logs box"), "1\n");
+}
+
+#[test]
 fn bash_substitutes_the_content_of_a_file() {
     let mut run = Transcript::new();
     run.pod("box", "image: bash, args: [bash, -c, 'echo text > f; echo x$(<f) $( < f )']", "");

@@ -55,10 +55,17 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
     let served = ServedCluster::start(kubectl);
     served.run("run a --image=busybox:1.36 -- sh -c 'echo alive; sleep 999'");
     served.run_until("logs a", "alive");
+    // Each reader waits for its timeout, so they wait together.
+    let mut readers = Vec::new();
     for (path, protocol, frame) in [
         ("log", "binary.k8s.io", &b"\x82\x06alive\n"[..]),
         ("log", "base64.binary.k8s.io", b"\x81\x08YWxpdmUK"),
         ("exec?command=hostname&stdout=1", "channel.k8s.io", b"\x82\x03\x01a\n"),
+        (
+            "exec?command=hostname&stdout=1",
+            "v4.channel.k8s.io",
+            b"\x82\x03\x01a\n\x82\x23\x03{\"metadata\":{},\"status\":\"Success\"}",
+        ),
     ] {
         let mut socket = Socket::open(&served);
         let head = format!(
@@ -68,7 +75,10 @@ fn logs_and_commands_come_over_the_oldest_websocket_protocols() {
             served.identity.token
         );
         assert!(socket.send(head.as_bytes()));
-        let (bytes, normal_close) = (socket.read_remaining(Duration::from_secs(2)), b"\x88\x02\x03\xe8");
+        readers.push((frame, std::thread::spawn(move || socket.read_remaining(Duration::from_secs(2)))));
+    }
+    for (frame, reader) in readers {
+        let (bytes, normal_close) = (reader.join().unwrap(), b"\x88\x02\x03\xe8");
         assert!(bytes.ends_with(&[b"\r\n\r\n", frame, normal_close].concat()), "{}", bytes.escape_ascii());
     }
 }
