@@ -3,14 +3,21 @@
 //! A kind without a controller is still stored, defaulted, validated and printed. The table lists these kinds so that users do
 //! not mistake the lack of a reaction for real behaviour.
 
-mod rows;
+mod access;
+mod api;
+mod network;
+mod nodes;
+mod storage;
+mod workloads;
 
 use std::fmt::Write;
 
 use serde::Serialize;
 
 use super::kind::Kind;
-use rows::ROWS;
+
+/// `docs/fidelity.md` must contain the same rows; a test prints the expected text.
+const AREAS: [&[Row]; 6] = [api::ROWS, nodes::ROWS, workloads::ROWS, network::ROWS, storage::ROWS, access::ROWS];
 
 /// How closely a feature follows Kubernetes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -57,9 +64,9 @@ const fn row(kind: &'static str, part: &'static str, level: Level, note: &'stati
 const UNSIMULATED: &str =
     "Stored, not simulated: defaulted, checked, printed and watched, but no component acts on it.";
 
-/// A kind without an entry in [`ROWS`] is only stored.
+/// A kind without an entry in [`AREAS`] is only stored.
 fn is_unsimulated(kind: Kind) -> bool {
-    ROWS.iter().all(|row| row.kind != kind.name())
+    AREAS.into_iter().flatten().all(|row| row.kind != kind.name())
 }
 
 /// The explicit rows, plus one for each kind that is only stored.
@@ -67,7 +74,7 @@ fn is_unsimulated(kind: Kind) -> bool {
 pub fn rows() -> Vec<Row> {
     let others = Kind::all().filter(|kind| is_unsimulated(*kind));
     let others = others.map(|kind| row(kind.name(), "all fields", Level::StoredOnly, UNSIMULATED));
-    ROWS.iter().copied().chain(others).collect()
+    AREAS.into_iter().flatten().copied().chain(others).collect()
 }
 
 /// The table as Markdown, as the docs have it.

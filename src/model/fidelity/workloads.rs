@@ -1,0 +1,42 @@
+//! The rows about workloads and their configuration.
+
+use super::Level::{Modelled, NotModelled, Simplified, StoredOnly};
+use super::{Row, row};
+
+pub(super) const ROWS: &[Row] = &[
+    row("ReplicaSet", "all fields", Modelled, ""),
+    row("Deployment", "all fields", Modelled, "Names carry the hash that Go makes of the template."),
+    row("ReplicationController", "all fields", Modelled, ""),
+    row(
+        "StatefulSet",
+        "all fields",
+        Modelled,
+        "maxUnavailable needs the feature gate that v1.36 leaves off: `featureGates: {MaxUnavailableStatefulSet: true}` of a cluster.",
+    ),
+    row("DaemonSet", "all fields", Modelled, ""),
+    row("ControllerRevision", "all fields", Modelled, "Written by StatefulSets and DaemonSets."),
+    row("Job", "all fields but managedBy", Modelled, ""),
+    row("Job", "managedBy", StoredOnly, "No controller looks at it."),
+    row("CronJob", "all fields", Modelled, ""),
+    row(
+        "HorizontalPodAutoscaler",
+        "Resource and ContainerResource metrics, behavior, conditions, Events",
+        Modelled,
+        "",
+    ),
+    row(
+        "HorizontalPodAutoscaler",
+        "autoscaling/v1",
+        Simplified,
+        "Has only CPU utilization; other metrics, behavior and conditions are not kept in annotations.",
+    ),
+    row(
+        "HorizontalPodAutoscaler",
+        "Pods, Object and External metrics",
+        NotModelled,
+        "There are no adapters: they fail as in a cluster without one.",
+    ),
+    row("PodDisruptionBudget", "evictions, preemption", Modelled, ""),
+    row("ConfigMap", "all fields", Modelled, ""),
+    row("Secret", "all fields", Simplified, "Types are checked by their keys; nothing is encrypted at rest."),
+];
