@@ -1,0 +1,100 @@
+//! A leaf of the keyspace: some entries in the order of their keys.
+//!
+//! Neighbouring keys share a long prefix, and each is an allocation of its own. So a leaf keeps the eight bytes after the prefix
+//! beside each entry, and a search reads a key only where those are equal.
+
+use std::sync::Arc;
+
+use super::key_value::{Key, KeyValue};
+
+/// Never empty while it is in the keyspace.
+#[derive(Clone, Debug)]
+pub(super) struct Leaf<V> {
+    first_key: Key,
+    /// All keys agree in so many bytes.
+    prefix_len: usize,
+    entries: Arc<Vec<(u64, Arc<KeyValue<V>>)>>,
+}
+
+impl<V> Leaf<V> {
+    pub(super) fn new(entries: Vec<Arc<KeyValue<V>>>) -> Self {
+        let (first_key, last_key) = (Arc::clone(&entries[0].key), &entries[entries.len() - 1].key);
+        let prefix_len = first_key.bytes().zip(last_key.bytes()).take_while(|(one, other)| one == other).count();
+        let entries = entries.into_iter().map(|entry| (abbreviation(&entry.key.as_bytes()[prefix_len..]), entry));
+        Self { first_key, prefix_len, entries: Arc::new(entries.collect()) }
+    }
+
+    pub(super) fn first_key(&self) -> &str {
+        &self.first_key
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.entries.len()
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Arc<KeyValue<V>>> {
+        self.entries.iter().map(|(_, entry)| entry)
+    }
+
+    pub(super) fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
+        self.search(key).ok().map(|at| &self.entries[at].1)
+    }
+
+    /// As [`slice::binary_search`].
+    pub(super) fn search(&self, key: &str) -> Result<usize, usize> {
+        let Some(wanted) = self.abbreviate(key) else {
+            return Err(if key < self.first_key() { 0 } else { self.len() });
+        };
+        self.entries.binary_search_by(|(short, entry)| short.cmp(&wanted).then_with(|| (*entry.key).cmp(key)))
+    }
+
+    /// As [`slice::partition_point`].
+    pub(super) fn partition_point(&self, is_before: impl Fn(&str) -> bool) -> usize {
+        self.entries.partition_point(|(_, entry)| is_before(&entry.key))
+    }
+
+    pub(super) fn replace(&mut self, at: usize, entry: Arc<KeyValue<V>>) -> Arc<KeyValue<V>> {
+        std::mem::replace(&mut Arc::make_mut(&mut self.entries)[at].1, entry)
+    }
+
+    pub(super) fn insert(&mut self, at: usize, entry: Arc<KeyValue<V>>) {
+        let Some(short) = self.abbreviate(&entry.key) else {
+            let mut all: Vec<_> = self.iter().cloned().collect();
+            all.insert(at, entry);
+            *self = Self::new(all);
+            return;
+        };
+        if at == 0 {
+            self.first_key = Arc::clone(&entry.key);
+        }
+        Arc::make_mut(&mut self.entries).insert(at, (short, entry));
+    }
+
+    pub(super) fn remove(&mut self, at: usize) -> Arc<KeyValue<V>> {
+        let (_, removed) = Arc::make_mut(&mut self.entries).remove(at);
+        if let Some((_, first)) = self.entries.first().filter(|_| at == 0) {
+            self.first_key = Arc::clone(&first.key);
+        }
+        removed
+    }
+
+    pub(super) fn split_off(&mut self, at: usize) -> Self {
+        let mut lower: Vec<_> = Arc::make_mut(&mut self.entries).drain(..).map(|(_, entry)| entry).collect();
+        let upper = lower.split_off(at);
+        *self = Self::new(lower);
+        Self::new(upper)
+    }
+
+    /// `None` for a key without the leaf's prefix.
+    fn abbreviate(&self, key: &str) -> Option<u64> {
+        key.as_bytes().strip_prefix(&self.first_key.as_bytes()[..self.prefix_len]).map(abbreviation)
+    }
+}
+
+/// The first eight bytes as a number that sorts as they do.
+fn abbreviation(bytes: &[u8]) -> u64 {
+    let mut word = [0; 8];
+    let length = bytes.len().min(word.len());
+    word[..length].copy_from_slice(&bytes[..length]);
+    u64::from_be_bytes(word)
+}
