@@ -10,6 +10,7 @@
 
 pub mod component;
 pub mod controller;
+mod index;
 pub mod informer;
 pub mod leader_election;
 mod name_index;

@@ -14,7 +14,8 @@ pub(super) struct NameIndex {
 
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
-    hash: u64,
+    /// The low half.
+    hash: u32,
     slot: u32,
 }
 
@@ -40,7 +41,7 @@ impl NameIndex {
             self.grow();
         }
         self.len += 1;
-        self.put(Bucket { hash, slot: u32::try_from(slot).expect("fewer than 2^32 objects") });
+        self.put(Bucket { hash: hash as u32, slot: u32::try_from(slot).expect("fewer than 2^32 objects") });
     }
 
     /// Removes and returns the slot with this hash for which `is_match` holds.
@@ -66,7 +67,7 @@ impl NameIndex {
         let mask = self.buckets.len().checked_sub(1)?;
         let mut at = hash as usize & mask;
         while let Some(bucket) = self.buckets[at] {
-            if bucket.hash == hash && is_match(bucket.slot as usize) {
+            if bucket.hash == hash as u32 && is_match(bucket.slot as usize) {
                 return Some(at);
             }
             at = (at + 1) & mask;

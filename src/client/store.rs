@@ -1,55 +1,51 @@
 //! The store of an informer: the last known state of each object, with indices by owner and by node.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
 
+use super::index::Index;
 use super::informer::Informer;
 use super::name_index::{NameIndex, hash_of};
 
-type Name = (Arc<str>, Arc<str>);
-
 /// Objects of one kind, by namespace and name.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Store {
     slots: Vec<Option<Object>>,
     free_slots: Vec<usize>,
     names: NameIndex,
-    /// Slots in the order of the names, for iteration.
-    by_namespace: BTreeMap<Arc<str>, BTreeMap<Arc<str>, usize>>,
-    by_owner: BTreeMap<Arc<str>, BTreeSet<Name>>,
-    by_node: BTreeMap<Arc<str>, BTreeSet<Name>>,
-    len: usize,
+    by_namespace: Index,
+    by_owner: Index,
+    by_node: Index,
+}
+
+impl Default for Store {
+    fn default() -> Self {
+        Self {
+            slots: Vec::new(),
+            free_slots: Vec::new(),
+            names: NameIndex::default(),
+            by_namespace: Index::by(|object| Some(object.namespace())),
+            by_owner: Index::by(|object| object.meta().controller().map(|owner| owner.uid.as_str())),
+            by_node: Index::by(|object| Pod::of(object).map(|pod| pod.node_name()).filter(|node| !node.is_empty())),
+        }
+    }
 }
 
 impl Store {
     /// Stores an object and returns the one it replaces.
     pub fn insert(&mut self, object: Object) -> Option<Object> {
-        let Some(slot) = self.slot_of(object.namespace(), object.name()) else {
-            self.add(object);
-            return None;
-        };
-        let old = self.slots[slot].replace(object.clone()).expect("a named slot is full");
-        self.update_indices(&old, &object);
-        Some(old)
+        let (namespace, name) = (object.namespace(), object.name());
+        let slot = self.slot_of(namespace, name).unwrap_or_else(|| self.add_slot(namespace, name));
+        self.replace(slot, Some(object))
     }
 
     pub fn remove(&mut self, namespace: &str, name: &str) -> Option<Object> {
         let slots = &self.slots;
         let slot = self.names.remove(hash_of(namespace, name), |slot| is_named(slots, slot, namespace, name))?;
-        let old = self.slots[slot].take().expect("a named slot is full");
         self.free_slots.push(slot);
-        self.by_namespace.get_mut(namespace).expect("an object's namespace is known").remove(name);
-        let name = name_of(&old);
-        if let Some(owner) = old.meta().controller() {
-            remove_from_index(&mut self.by_owner, &owner.uid, &name);
-        }
-        if let Some(node) = bound_node(&old) {
-            remove_from_index(&mut self.by_node, node, &name);
-        }
-        self.len -= 1;
-        Some(old)
+        self.replace(slot, None)
     }
 
     #[must_use]
@@ -59,109 +55,72 @@ impl Store {
 
     /// All objects, by namespace and name.
     pub fn iter(&self) -> impl Iterator<Item = &Object> {
-        self.by_namespace.values().flat_map(BTreeMap::values).filter_map(|slot| self.slots[*slot].as_ref())
+        // An informer iterates its empty store once, which is no reason to build the index.
+        let groups = (!self.is_empty()).then(|| self.by_namespace.groups(&self.slots));
+        groups
+            .into_iter()
+            .flat_map(BTreeMap::values)
+            .flat_map(BTreeMap::values)
+            .filter_map(|slot| self.slots[*slot].as_ref())
     }
 
     /// The objects of one namespace, by name.
     pub fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &Object> {
-        let slots = self.by_namespace.get(namespace).into_iter().flat_map(BTreeMap::values);
-        slots.filter_map(|slot| self.slots[*slot].as_ref())
+        self.indexed(&self.by_namespace, namespace)
     }
 
     /// The objects whose controller has this UID.
     pub fn controlled_by(&self, uid: &str) -> impl Iterator<Item = &Object> {
-        self.indexed(self.by_owner.get(uid))
+        self.indexed(&self.by_owner, uid)
     }
 
     pub fn on_node(&self, node: &str) -> impl Iterator<Item = &Object> {
-        self.indexed(self.by_node.get(node))
+        self.indexed(&self.by_node, node)
     }
 
     /// The names of the nodes to which Pods are bound, even if the node does not exist.
     pub fn node_names(&self) -> impl Iterator<Item = &str> {
-        self.by_node.keys().map(|name| &**name)
+        self.by_node.groups(&self.slots).keys().map(|name| &**name)
     }
 
     #[must_use]
     pub fn len(&self) -> usize {
-        self.len
+        self.slots.len() - self.free_slots.len()
     }
 
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.len == 0
+        self.len() == 0
     }
 
     fn slot_of(&self, namespace: &str, name: &str) -> Option<usize> {
         self.names.find(hash_of(namespace, name), |slot| is_named(&self.slots, slot, namespace, name))
     }
 
-    fn indexed<'a>(&'a self, names: Option<&'a BTreeSet<Name>>) -> impl Iterator<Item = &'a Object> {
-        names.into_iter().flatten().filter_map(|(namespace, name)| self.get(namespace, name))
+    fn indexed<'a>(&'a self, index: &'a Index, group: &str) -> impl Iterator<Item = &'a Object> + use<'a> {
+        let slots = index.groups(&self.slots).get(group).into_iter().flat_map(BTreeMap::values);
+        slots.filter_map(|slot| self.slots[*slot].as_ref())
     }
 
-    fn add(&mut self, object: Object) {
-        let name = name_of(&object);
-        let hash = hash_of(&name.0, &name.1);
-        if let Some(owner) = object.meta().controller() {
-            add_to_index(&mut self.by_owner, &owner.uid, &name);
-        }
-        if let Some(node) = bound_node(&object) {
-            add_to_index(&mut self.by_node, node, &name);
-        }
+    fn add_slot(&mut self, namespace: &str, name: &str) -> usize {
         let slot = self.free_slots.pop().unwrap_or(self.slots.len());
         if slot == self.slots.len() {
             self.slots.push(None);
         }
-        self.slots[slot] = Some(object);
-        self.names.insert(hash, slot);
-        self.by_namespace.entry(name.0).or_default().insert(name.1, slot);
-        self.len += 1;
+        self.names.insert(hash_of(namespace, name), slot);
+        slot
     }
 
-    /// Updates the indices after an object was replaced. Few objects change their owner or node.
-    fn update_indices<'a>(&mut self, old: &'a Object, new: &'a Object) {
-        let owner_of = |object: &'a Object| object.meta().controller().map(|owner| owner.uid.as_str());
-        let (before, after) = (owner_of(old), owner_of(new));
-        if before != after {
-            let name = name_of(new);
-            before.into_iter().for_each(|uid| remove_from_index(&mut self.by_owner, uid, &name));
-            after.into_iter().for_each(|uid| add_to_index(&mut self.by_owner, uid, &name));
+    fn replace(&mut self, slot: usize, new: Option<Object>) -> Option<Object> {
+        for index in [&mut self.by_namespace, &mut self.by_owner, &mut self.by_node] {
+            index.update(slot, self.slots[slot].as_ref(), new.as_ref());
         }
-        let (before, after) = (bound_node(old), bound_node(new));
-        if before != after {
-            let name = name_of(new);
-            before.into_iter().for_each(|node| remove_from_index(&mut self.by_node, node, &name));
-            after.into_iter().for_each(|node| add_to_index(&mut self.by_node, node, &name));
-        }
+        std::mem::replace(&mut self.slots[slot], new)
     }
-}
-
-fn name_of(object: &Object) -> Name {
-    (object.namespace().into(), object.name().into())
 }
 
 fn is_named(slots: &[Option<Object>], slot: usize, namespace: &str, name: &str) -> bool {
     slots[slot].as_ref().is_some_and(|object| object.name() == name && object.namespace() == namespace)
-}
-
-fn bound_node(object: &Object) -> Option<&str> {
-    Pod::of(object).map(|pod| pod.node_name()).filter(|node| !node.is_empty())
-}
-
-fn add_to_index(index: &mut BTreeMap<Arc<str>, BTreeSet<Name>>, key: &str, name: &Name) {
-    match index.get_mut(key) {
-        Some(names) => names.insert(name.clone()),
-        None => index.entry(key.into()).or_default().insert(name.clone()),
-    };
-}
-
-fn remove_from_index(index: &mut BTreeMap<Arc<str>, BTreeSet<Name>>, key: &str, name: &Name) {
-    let names = index.get_mut(key).expect("an object is in the index of its key");
-    names.remove(name);
-    if names.is_empty() {
-        index.remove(key);
-    }
 }
 
 /// The informers of one process by kind, shared by all its controllers.
