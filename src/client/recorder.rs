@@ -181,9 +181,8 @@ impl Recorder {
         note: Arc<str>,
         action: &'static str,
     ) {
-        let text = |part: &Option<String>| part.clone().unwrap_or_default();
         let (uid, revision) = (text(&regarding.uid), text(&regarding.resource_version));
-        let key = Key::of([uid.as_str(), revision.as_str(), event_type.as_str(), reason, action]);
+        let key = Key::of([uid, revision, event_type.as_str(), reason, action]);
         if self.seen.get(&key).is_some_and(|seen| ctx.now.since(seen.last_at) > SERIES_FINISH) {
             self.seen.remove(&key);
         }
@@ -215,21 +214,19 @@ impl Recorder {
         reason: &str,
         message: Arc<str>,
     ) {
-        let uid = regarding.uid.clone().unwrap_or_default();
-        let name = regarding.name.clone().unwrap_or_default();
-        let field = regarding.field_path.clone().unwrap_or_default();
+        let [uid, name, field] = [&regarding.uid, &regarding.name, &regarding.field_path].map(text);
         let of_type = event_type.as_str();
-        let group = Key::of([uid.as_str(), name.as_str(), of_type, reason]);
+        let group = Key::of([uid, name, of_type, reason]);
         let (key, message) = if self.is_aggregated(group, &message, ctx.now) {
             (group, format!("(combined from similar events): {message}").into())
         } else {
-            (Key::of([uid.as_str(), name.as_str(), field.as_str(), of_type, reason, &message]), message)
+            (Key::of([uid, name, field, of_type, reason, &message]), message)
         };
         let fresh = EventLog { name: None, count: 0, last_at: ctx.now, written_at: ctx.now };
         let mut seen = self.seen.remove(&key).unwrap_or(fresh);
         seen.count += 1;
         seen.last_at = ctx.now;
-        if self.take_token(Key::of([uid.as_str(), name.as_str(), of_type]), ctx.now) {
+        if self.take_token(Key::of([uid, name, of_type]), ctx.now) {
             let namespace = event_namespace(&regarding);
             if seen.name.is_some() {
                 let patch = json!({"count": seen.count, "lastTimestamp": time::time(ctx.now), "message": &*message});
@@ -278,7 +275,7 @@ impl Recorder {
         let nanos =
             if self.last_name >= nanos { self.last_name + 1 } else { nanos + i128::from(ctx.random.below(1_000)) };
         self.last_name = nanos;
-        let name: Arc<str> = format!("{}.{nanos:x}", regarding.name.as_deref().unwrap_or_default()).into();
+        let name: Arc<str> = [text(&regarding.name), ".", &format!("{nanos:x}")].concat().into();
         let host = Some(ctx.identity.host.to_string()).filter(|host| !host.is_empty());
         let mut event = Event {
             involved_object: regarding,
@@ -306,8 +303,8 @@ impl Recorder {
                 event.reporting_instance = Some(format!("{}-{}", self.source, host.unwrap_or_default()));
             }
         }
-        let request = ctx.request_with(Verb::Create, event);
-        ctx.send_and_forget(request);
+        let request = ctx.request(Verb::Create, Kind::Event, namespace).named(Arc::clone(&name));
+        ctx.send_and_forget(request.body(Body::Object(event.into())));
         name
     }
 
@@ -323,6 +320,10 @@ impl Recorder {
         bucket.tokens = bucket.tokens.saturating_sub(1);
         may
     }
+}
+
+fn text(field: &Option<String>) -> &str {
+    field.as_deref().unwrap_or_default()
 }
 
 /// Updates the count of an event that exists.

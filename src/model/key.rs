@@ -22,7 +22,8 @@ impl ObjectKey {
     /// `pods/default/web` or `nodes/node-1`, as used in causes and in the UI.
     #[must_use]
     pub fn path(&self) -> String {
-        format!("{}/{}", self.kind.plural(), self.namespaced_name())
+        let separator = if self.namespace.is_empty() { "" } else { "/" };
+        [self.kind.plural(), "/", &self.namespace, separator, &self.name].concat()
     }
 
     /// `default/web` or `node-1`.
