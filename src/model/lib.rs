@@ -9,7 +9,8 @@
 //! Reading order: [`kind`], [`object`], [`pod`], [`node`], [`meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
 //! [`custom_kind`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats:
 //! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
-//! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`].
+//! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
+//! [`packed`].
 
 pub mod age;
 pub mod api_types;
@@ -46,6 +47,7 @@ pub mod node_selector;
 pub mod object;
 pub mod omit_empty;
 pub mod ordered_json;
+pub mod packed;
 pub mod patch;
 pub mod per_pod_spec;
 pub mod pod;

@@ -1,0 +1,40 @@
+//! Tests of packing.
+
+use serde_json::json;
+
+use super::*;
+
+fn event(about: &str, message: &str, count: i32) -> Object {
+    let value = json!({"metadata": {"name": format!("{about}.1"), "labels": {about: ""}}, "involvedObject": {"name": about},
+        "message": message, "count": count, "lastTimestamp": "2026-01-05T08:00:00Z"});
+    from_value::<Event>(value).unwrap().into()
+}
+
+#[test]
+fn values_come_back_however_they_differ_from_the_template() {
+    let long = "x".repeat(20_000);
+    // The first two differ in the middle of a character.
+    let messages = ["機房", "機櫃", "", "機", &long, "機房 and more"];
+    let events = messages.iter().zip([1, 2, 0, -1, i32::MAX, 1]).map(|(text, count)| event("web", text, count));
+    let mut packer = Packer::default();
+    for event in events {
+        assert_eq!(packer.pack(&event).unwrap().unpack(), event);
+    }
+}
+
+#[test]
+fn a_similar_object_takes_a_few_bytes_and_can_be_searched() {
+    let mut packer = Packer::default();
+    packer.pack(&event("web-1", "Container started", 1));
+    let packed = packer.pack(&event("web-2", "Container started", 1)).unwrap();
+    assert_eq!(packed.differences.len(), 14);
+    assert!(packed.may_involve("web-2") && !packed.may_involve("web-1"));
+}
+
+#[test]
+fn the_supported_kinds_are_those_that_can_be_packed() {
+    for kind in Kind::all() {
+        let unpacked = Packer::default().pack(&Object::empty(kind)).map(|packed| (packed.kind(), packed.unpack()));
+        assert_eq!(unpacked, PackedObject::supports(kind).then(|| (kind, Object::empty(kind))));
+    }
+}
