@@ -65,9 +65,10 @@ impl NodeLease {
     fn renewed_lease(&self, scope: &Scope<'_, '_>) -> Lease {
         let mut lease = self.latest.as_deref().cloned().unwrap_or_default();
         let node = scope.node_name();
-        lease.metadata.name = Some(node.to_string());
-        lease.metadata.namespace = Some(NAMESPACE.to_owned());
-        if let Some(object) = scope.node() {
+        lease.metadata.name.get_or_insert_with(|| node.to_string());
+        lease.metadata.namespace.get_or_insert_with(|| NAMESPACE.to_owned());
+        let is_owner = |uid: &str| matches!(lease.metadata.owners(), [owner] if owner.uid == uid);
+        if let Some(object) = scope.node().filter(|object| !is_owner(object.metadata.uid())) {
             let owner = OwnerReference {
                 api_version: "v1".to_owned(),
                 kind: "Node".to_owned(),

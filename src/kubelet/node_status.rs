@@ -149,9 +149,11 @@ impl NodeStatusReporter {
         self.must_report = false;
         Self::record_reboot(&status, scope);
         self.record_condition_changes(before.as_deref(), &status, scope);
-        let mut node = scope.node().map_or_else(|| self.initial_node(scope), |node| Node::clone(node));
-        node.metadata.resource_version = None;
-        let attached = node.status.take().and_then(|old| old.volumes_attached);
+        // The patch carries the status and the uid.
+        let mut node = Node::default();
+        node.metadata.name = Some(scope.node_name().to_string());
+        node.metadata.uid = scope.node().and_then(|known| known.metadata.uid.clone());
+        let attached = scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
         let mut reported_status = status.clone();
         reported_status.volumes_attached = attached;
         node.status = Some(reported_status);
