@@ -90,7 +90,10 @@ pub(super) fn validate_update(new: &ObjectMeta, old: &ObjectMeta, errors: &mut E
             errors.forbidden("metadata.finalizers", &detail);
         }
     }
-    validate_labels_and_annotations(new, errors);
+    // What is stored has been checked.
+    if new.labels != old.labels || new.annotations != old.annotations {
+        validate_labels_and_annotations(new, errors);
+    }
     validate_owners(new, errors);
     validate_finalizers(new, errors);
 }

@@ -23,7 +23,9 @@ impl Strategy for Node {
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
-        self.status.clone_from(&old.status);
+        if self.status != old.status {
+            self.status.clone_from(&old.status);
+        }
     }
 
     fn take_status(&mut self, from: &Self) {

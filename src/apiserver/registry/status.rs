@@ -44,10 +44,7 @@ const TRANSIENT_CONDITIONS: [&str; 2] = ["PodResizePending", "PodResizeInProgres
 pub(super) fn merge(old: &Object, sent: &Object) -> Object {
     match (old, sent) {
         (Object::Pod(old), Object::Pod(sent)) => merge_pod_status(old, sent).into(),
-        (Object::Node(old), Object::Node(sent)) => {
-            let sent = &with_stored_extended_resources(sent, old);
-            merged!(old, sent)
-        }
+        (Object::Node(old), Object::Node(sent)) => merge_node_status(old, sent).into(),
         (Object::Deployment(old), Object::Deployment(sent)) => merged!(old, sent),
         (Object::ReplicaSet(old), Object::ReplicaSet(sent)) => merged!(old, sent),
         (Object::Namespace(old), Object::Namespace(sent)) => merged!(old, sent),
@@ -71,6 +68,14 @@ fn with_stored_extended_resources(sent: &Arc<core::Node>, old: &core::Node) -> A
         status.capacity.get_or_insert_default().insert(name.clone(), amount.clone());
     }
     node
+}
+
+fn merge_node_status(old: &core::Node, sent: &Arc<core::Node>) -> core::Node {
+    let mut status = with_stored_extended_resources(sent, old).status.clone();
+    if let (Some(status), Some(old)) = (&mut status, &old.status) {
+        add_missing_conditions(&mut status.conditions, old.conditions.as_ref());
+    }
+    core::Node { metadata: old.metadata.clone(), spec: old.spec.clone(), status }
 }
 
 fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {

@@ -85,7 +85,7 @@ fn set_scheduled(pod: &mut Pod, ctx: &WriteCtx<'_>) {
         last_transition_time: Some(time::time(ctx.now)),
         ..PodCondition::default()
     };
-    let conditions = pod.status_mut().conditions.get_or_insert_default();
+    let conditions = pod.status_mut().conditions.get_or_insert_with(|| Vec::with_capacity(1));
     match conditions.iter_mut().find(|one| one.type_ == condition.type_) {
         Some(existing) => *existing = condition,
         None => conditions.push(condition),

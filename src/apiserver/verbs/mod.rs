@@ -136,7 +136,9 @@ impl WriteCtx<'_> {
         }
         let parent = self.inbound.cause;
         let cause = if self.trace.is_recording() {
-            let (actor, object, text) = (Arc::clone(&self.inbound.actor), object.path().into(), text().into());
+            // Most texts are empty, and the default needs no allocation.
+            let text = Some(text()).filter(|text| !text.is_empty()).map(Arc::from).unwrap_or_default();
+            let (actor, object) = (Arc::clone(&self.inbound.actor), object.path().into());
             self.trace.record(Cause { parent, at: self.now, actor, verb, object, text })
         } else {
             parent

@@ -42,12 +42,16 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     } else {
         old.clone()
     };
-    let without_status = node_without_status(&base, patch).filter(|_| request.subresource == Subresource::None);
-    let value = apply_patch(*type_, without_status.as_ref().unwrap_or(&base), patch)?;
+    let reduced = reduced_node(&base, patch).filter(|_| request.subresource == Subresource::None);
+    let value = apply_patch(*type_, reduced.as_ref().unwrap_or(&base), patch)?;
     let (mut object, unknown) =
         decode::patched(request.kind, value).map_err(|error| decode_error(*type_, patch, &error, entry, &old))?;
-    if let (Some(_), Object::Node(new), Object::Node(old)) = (&without_status, &mut object, &old) {
-        Arc::make_mut(new).status.clone_from(&old.status);
+    if let (Some(_), Object::Node(new), Object::Node(old)) = (&reduced, &mut object, &old) {
+        let new = Arc::make_mut(new);
+        new.status.clone_from(&old.status);
+        if !may_touch_labels(patch) {
+            new.metadata.labels.clone_from(&old.metadata.labels);
+        }
     }
     let errors = decode::strict_errors(&unknown, &request.options);
     match request.options.field_validation {
@@ -66,11 +70,18 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     update::replace(ctx, entry, &old, object)
 }
 
-/// Most of a Node is its status, which need not pass through JSON for a patch of labels or taints.
-fn node_without_status(object: &Object, patch: &Value) -> Option<Object> {
+/// Most of a Node is its status and labels, which need not pass through JSON for a patch that leaves them alone.
+fn reduced_node(object: &Object, patch: &Value) -> Option<Object> {
     let node = object.get::<Node>()?;
     let leaves_status = patch.as_object()?.keys().all(|key| key == "metadata" || key == "spec");
-    leaves_status.then(|| Node { metadata: node.metadata.clone(), spec: node.spec.clone(), status: None }.into())
+    let mut metadata = leaves_status.then(|| node.metadata.clone())?;
+    metadata.labels.take_if(|_| !may_touch_labels(patch));
+    Some(Node { metadata, spec: node.spec.clone(), status: None }.into())
+}
+
+fn may_touch_labels(patch: &Value) -> bool {
+    let is_harmless = |fields: &Map<_, _>| fields.keys().all(|key| key == "annotations" || key == "resourceVersion");
+    patch.get("metadata").is_some_and(|metadata| !metadata.as_object().is_some_and(is_harmless))
 }
 
 fn apply_patch(type_: PatchType, old: &Object, patch: &Value) -> Result<Value, Box<Status>> {
