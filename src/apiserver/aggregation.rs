@@ -27,6 +27,7 @@ pub(super) fn route(request: &Request, store: &Store<Stored>) -> Result<Option<P
         Err(Box::new(Status::new(code, reason, format!("{message} ({verb} {resource})"))))
     };
     let service = lookup::<APIService>(store, "", metrics::API_SERVICE);
+    let service = service.as_ref();
     let Some(target) = service.and_then(|service| service.spec.as_ref()?.service.as_ref()) else {
         return reject(404, Reason::NotFound, "the server could not find the requested resource");
     };

@@ -92,7 +92,7 @@ impl Converter<'_> {
         let stored =
             lookup::<CustomResourceDefinition>(self.store, "", &kind.definition_name()).and_then(|definition| {
                 let version = definition.spec.versions.iter().find(|version| version.storage)?;
-                kinds_of(definition).into_iter().find(|kind| kind.info().version == version.name)
+                kinds_of(&definition).into_iter().find(|kind| kind.info().version == version.name)
             });
         stored.map_or(Ok(()), |stored| self.convert(object, stored))
     }

@@ -25,6 +25,7 @@ pub(super) fn resolve_kind(request: &mut Request, store: &Store<Stored>) -> Resu
         return Ok(());
     }
     let found = lookup::<CustomResourceDefinition>(store, "", &requested.definition_name());
+    let found = found.as_ref();
     let served = found.filter(|definition| is_established(definition)).and_then(|definition| {
         let version = requested.definition().info.version;
         kinds_of(definition).into_iter().find(|kind| kind.info().version == version)

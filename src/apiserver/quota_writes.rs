@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use podlab_engine::CauseId;
 use podlab_etcd::{KeyValue, Txn};
+use podlab_model::Object;
 use podlab_model::core::ResourceQuota;
-use podlab_model::{Object, Resource};
 
 use super::admission::resource_quota::{self, Charge};
 use super::stored::{Record, Stored};
@@ -20,8 +20,8 @@ pub(super) fn charge_txn(
     cause: CauseId,
 ) -> Result<Option<Txn<Stored>>, String> {
     let Some(entry) = quota else { return Ok(None) };
-    let Some(quota) = Stored::peek(entry).and_then(ResourceQuota::of) else { return Ok(None) };
-    let charged = Object::ResourceQuota(Arc::new(resource_quota::apply_charge(quota, charge)?));
+    let Some(quota) = Stored::read_as::<ResourceQuota>(entry) else { return Ok(None) };
+    let charged = Object::ResourceQuota(Arc::new(resource_quota::apply_charge(&quota, charge)?));
     let value = Stored::with_ownership(Record::Object(charged), cause, entry.value.ownership().clone());
     Ok(Some(Txn::update(Arc::clone(&entry.key), entry.mod_revision, value, None)))
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use podlab_etcd::KeyRange;
+use podlab_etcd::{KeyRange, KeyValue};
 use podlab_model::{FieldSelector, Kind, Meta, Object, Selector};
 
 use super::conversion;
@@ -10,6 +10,7 @@ use super::request::Request;
 use super::selectable_fields;
 use super::status::Status;
 use super::storage_key;
+use super::stored::Stored;
 
 #[derive(Clone, Debug)]
 pub(super) struct Selection {
@@ -75,6 +76,12 @@ impl Selection {
     #[must_use]
     pub(super) fn is_everything(&self) -> bool {
         self.labels.is_empty() && self.fields.is_empty()
+    }
+
+    /// `kubectl describe` selects the Events of one object, which must not unpack all others.
+    pub(super) fn matches_entry(&self, entry: &KeyValue<Stored>) -> bool {
+        self.required_value("involvedObject.name").is_none_or(|name| entry.value.may_involve(name))
+            && Stored::read(entry).is_some_and(|object| self.matches(&object))
     }
 
     /// Does not check the object's kind.

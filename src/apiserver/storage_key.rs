@@ -15,6 +15,11 @@ pub fn prefix(kind: Kind) -> &'static str {
 
 #[must_use]
 pub fn for_object(kind: Kind, namespace: &str, name: &str) -> Key {
+    text(kind, namespace, name).into()
+}
+
+/// Like [`for_object`], with one copy less, for lookups.
+pub(crate) fn text(kind: Kind, namespace: &str, name: &str) -> String {
     let prefix = prefix(kind);
     let mut key = String::with_capacity(prefix.len() + namespace.len() + 1 + name.len());
     key.push_str(prefix);
@@ -23,7 +28,7 @@ pub fn for_object(kind: Kind, namespace: &str, name: &str) -> Key {
         key.push('/');
     }
     key.push_str(name);
-    key.into()
+    key
 }
 
 /// The keys of a kind, in one namespace or (when it is empty) in all.
@@ -32,7 +37,7 @@ pub fn range(kind: Kind, namespace: &str) -> KeyRange {
     if namespace.is_empty() || !kind.is_namespaced() {
         KeyRange::prefix(prefix(kind))
     } else {
-        KeyRange::prefix(format!("{}{namespace}/", prefix(kind)))
+        KeyRange::prefix(text(kind, namespace, ""))
     }
 }
 

@@ -3,13 +3,14 @@
 //! The revision of a value is known only once etcd has applied it; as in Kubernetes it is put into
 //! `metadata.resourceVersion` when the value is first read. After that every server and every watch shares that copy.
 
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::Arc;
 
 use podlab_engine::CauseId;
 use podlab_etcd::{KeyValue, Revision, Value};
-use podlab_model::{Kind, Meta, Object, ObjectKey};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
 use super::managed_fields::Ownership;
+use super::object_cell::ObjectCell;
 
 /// The estimated size of an allocation or deletion record, in bytes.
 const RECORD_SIZE: u64 = 64;
@@ -38,15 +39,9 @@ struct Inner {
 
 #[derive(Debug)]
 enum Content {
-    Object {
-        /// The object until it has a revision: it moves into `stamped`, so that no copy is made.
-        unstamped: Mutex<Option<Object>>,
-        /// The object with its revision. Another fork of the world may apply the same value at another revision; it then
-        /// makes a copy of its own.
-        stamped: OnceLock<(Revision, Object)>,
-    },
-    Allocation(ObjectKey),
-    Deletion(ObjectKey),
+    Object(Arc<ObjectCell>),
+    Allocation(Box<ObjectKey>),
+    Deletion(Box<ObjectKey>),
     Opaque,
 }
 
@@ -61,9 +56,9 @@ impl Stored {
     pub fn with_ownership(record: Record, cause: CauseId, ownership: Ownership) -> Self {
         let size = estimate_size(&record);
         let content = match record {
-            Record::Object(object) => Content::Object { unstamped: Mutex::new(Some(object)), stamped: OnceLock::new() },
-            Record::Allocation(holder) => Content::Allocation(holder),
-            Record::Deletion(key) => Content::Deletion(key),
+            Record::Object(object) => Content::Object(ObjectCell::new(object)),
+            Record::Allocation(holder) => Content::Allocation(Box::new(holder)),
+            Record::Deletion(key) => Content::Deletion(Box::new(key)),
         };
         Self(Arc::new(Inner { content, cause, ownership, size }))
     }
@@ -105,15 +100,15 @@ impl Stored {
     /// The object if it has not been read yet, which always holds when the transaction that wrote it failed.
     #[must_use]
     pub fn unstamped(&self) -> Option<Object> {
-        let Content::Object { unstamped, .. } = &self.0.content else { return None };
-        unstamped.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.cell().filter(|cell| !cell.is_stamped()).map(|cell| cell.copy())
     }
 
     /// The object with `revision` as its resourceVersion; `None` when it holds something else.
     #[must_use]
     pub fn object_at(&self, revision: Revision) -> Option<Object> {
-        let (stamp, object) = self.stamped(revision)?;
-        Some(if *stamp == revision { object.clone() } else { with_revision(object, revision) })
+        let (stamp, object) = self.cell()?.stamped(revision);
+        // Another fork of the world may have applied the same value at another revision.
+        Some(if stamp == revision { object } else { with_revision(&object, revision) })
     }
 
     /// The object of an entry, with the revision of its last change.
@@ -134,20 +129,32 @@ impl Stored {
         Some(if managed_fields { entry.value.ownership().with_managed_fields(object) } else { object })
     }
 
-    /// Borrows the object of an entry; its resourceVersion may be from another fork of the world.
+    /// Like `read`, for a kind known at compile time.
     #[must_use]
-    pub fn peek(entry: &KeyValue<Self>) -> Option<&Object> {
-        entry.value.stamped(entry.mod_revision).map(|(_, object)| object)
+    pub fn read_as<R: Resource>(entry: &KeyValue<Self>) -> Option<Arc<R>> {
+        R::of(&Self::read(entry)?).cloned()
     }
 
-    fn stamped(&self, revision: Revision) -> Option<&(Revision, Object)> {
-        let Content::Object { unstamped, stamped } = &self.0.content else { return None };
-        Some(stamped.get_or_init(|| {
-            let object = unstamped.lock().unwrap_or_else(PoisonError::into_inner).take();
-            // Nothing else takes it, and this runs once.
-            let object = object.expect("an object is fresh until it is stamped");
-            (revision, stamp(object, revision))
-        }))
+    /// The kind of the object, without unpacking it.
+    #[must_use]
+    pub fn kind(&self) -> Option<Kind> {
+        self.cell().map(|cell| cell.kind())
+    }
+
+    /// False if this is certainly not an Event about an object of that name. Does not unpack it.
+    #[must_use]
+    pub fn may_involve(&self, name: &str) -> bool {
+        self.cell().is_some_and(|cell| cell.may_involve(name))
+    }
+
+    /// The node of a Pod, without unpacking it; empty for everything else.
+    pub(crate) fn node(&self) -> Arc<str> {
+        self.cell().and_then(|cell| cell.node()).unwrap_or_default()
+    }
+
+    pub(crate) fn cell(&self) -> Option<&Arc<ObjectCell>> {
+        let Content::Object(cell) = &self.0.content else { return None };
+        Some(cell)
     }
 }
 
@@ -166,10 +173,7 @@ impl Value for Stored {
 
 /// A copy of the object with this resourceVersion.
 pub(super) fn with_revision(object: &Object, revision: Revision) -> Object {
-    stamp(object.clone(), revision)
-}
-
-fn stamp(mut object: Object, revision: Revision) -> Object {
+    let mut object = object.clone();
     object.meta_mut().resource_version = Some(revision.to_string());
     object
 }

@@ -1,5 +1,6 @@
 //! Read-only accessors for screens, goals and explanations.
 
+use std::collections::BinaryHeap;
 use std::sync::Arc;
 
 use podlab_apiserver::request::LogOptions;
@@ -132,7 +133,7 @@ impl Cluster {
     pub fn count<R: Resource>(&self, predicate: impl Fn(&R) -> bool) -> usize {
         let range = storage_key::range(R::KIND, "");
         let Some(store) = self.store() else { return 0 };
-        let objects = store.iter(&range).filter_map(|entry| Stored::peek(entry)).filter_map(R::of);
+        let objects = store.iter(&range).filter_map(|entry| Stored::read_as::<R>(entry));
         objects.filter(|object| predicate(object)).count()
     }
 
@@ -171,6 +172,29 @@ impl Cluster {
             Some((at, event))
         });
         (store.revision().0, written.collect())
+    }
+
+    /// The Events about an object, by name.
+    #[must_use]
+    pub fn events_about(&self, key: &ObjectKey) -> Vec<Arc<Event>> {
+        let range = storage_key::range(Kind::Event, "");
+        let entries = self.store().into_iter().flat_map(|store| store.iter(&range));
+        let candidates = entries.filter(|entry| entry.value.may_involve(&key.name));
+        let is_about = |event: &Arc<Event>| {
+            let about = &event.involved_object;
+            about.kind.as_deref() == Some(key.kind.name())
+                && about.name.as_deref() == Some(&*key.name)
+                && about.namespace.as_deref().unwrap_or_default() == &*key.namespace
+        };
+        candidates.filter_map(|entry| Stored::read_as(entry)).filter(is_about).collect()
+    }
+
+    /// The Events that exist, the last written first. Only those that are taken are unpacked.
+    pub fn latest_events(&self) -> impl Iterator<Item = Arc<Event>> {
+        let range = storage_key::range(Kind::Event, "");
+        let entries: Vec<_> = self.store().into_iter().flat_map(|store| store.iter(&range)).cloned().collect();
+        let mut order: BinaryHeap<_> = entries.iter().map(|entry| entry.mod_revision).zip(0..entries.len()).collect();
+        std::iter::from_fn(move || Stored::read_as(&entries[order.pop()?.1]))
     }
 
     /// The output of `kubectl logs`, with or without `--previous`.

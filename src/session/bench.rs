@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use podlab_apiserver::{Stored, storage_key};
 use podlab_cluster::{Cluster, ClusterSpec, Input, NodePool, SpecError};
 use podlab_engine::trace::Recording;
 use podlab_engine::{Seed, SimDuration, SimTime};
-use podlab_etcd::{KeyValue, Revision};
 use podlab_machine::Catalogue;
-use podlab_model::{Pod, Resource};
+use podlab_model::Pod;
+use podlab_model::apps::ReplicaSet;
 use podlab_scenario::Scenario;
 use podlab_scenario::load::{LoadError, load};
 
@@ -66,30 +65,20 @@ impl Bench {
     /// Runs until every Pod is Running; returns how much simulated time that took, or `None` after [`TIMEOUT`].
     pub fn run(&mut self) -> Option<SimDuration> {
         let started_at = self.cluster.now();
-        let mut running = self.running();
-        while running < self.pods as usize {
+        while !self.all_run() {
             if self.cluster.now().since(started_at) > TIMEOUT {
                 return None;
             }
-            let revision = Revision(self.cluster.revision());
             self.cluster.run_until(self.cluster.now() + SimDuration::from_secs(1));
-            running = self.running_after(revision, running).unwrap_or_else(|| self.running());
         }
         Some(self.cluster.now().since(started_at))
     }
 
-    /// Updates the count at `revision` from the changes since: to count all Pods every second would be part of the measurement.
-    fn running_after(&self, revision: Revision, running: usize) -> Option<usize> {
-        let count = |entry: Option<&KeyValue<Stored>>| {
-            usize::from(entry.and_then(Stored::peek).and_then(Pod::of).is_some_and(|pod| pod.phase() == "Running"))
-        };
-        let pods = storage_key::range(Pod::KIND, "");
-        let changes = self.cluster.store()?.events(&pods, revision.next()).ok()?;
-        Some(
-            changes.fold(running, |sum, change| {
-                sum + count(change.current.as_deref()) - count(change.previous.as_deref())
-            }),
-        )
+    /// Asks the ReplicaSets first: to count all Pods every second would be part of the measurement.
+    fn all_run(&self) -> bool {
+        let sets = self.cluster.all::<ReplicaSet>();
+        let ready: i32 = sets.iter().filter_map(|set| set.status.as_ref()?.ready_replicas).sum();
+        ready.unsigned_abs() >= self.pods && self.running() >= self.pods as usize
     }
 
     #[must_use]

@@ -149,13 +149,7 @@ fn claim_summary(cluster: &Cluster, key: &ObjectKey, claim: &PersistentVolumeCla
 
 /// The Events about an object, oldest first.
 fn events(cluster: &Cluster, key: &ObjectKey) -> Vec<Arc<Event>> {
-    let is_own = |event: &Arc<Event>| {
-        let about = &event.involved_object;
-        about.kind.as_deref() == Some(key.kind.name())
-            && about.name.as_deref() == Some(&*key.name)
-            && about.namespace.as_deref().unwrap_or_default() == &*key.namespace
-    };
-    let mut own: Vec<_> = cluster.all::<Event>().into_iter().filter(is_own).collect();
+    let mut own = cluster.events_about(key);
     own.sort_by_key(|event| event.last_timestamp.as_ref().map(|time| time.0));
     own
 }

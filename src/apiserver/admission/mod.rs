@@ -230,14 +230,14 @@ pub(super) fn admit_subresource(
     validate_dynamic(&attrs, Some(old), ctx)
 }
 
-pub(super) fn lookup<'a, R: Resource>(store: &'a Store<Stored>, namespace: &str, name: &str) -> Option<&'a Arc<R>> {
-    R::of(Stored::peek(store.get(&storage_key::for_object(R::KIND, namespace, name))?)?)
+pub(super) fn lookup<R: Resource>(store: &Store<Stored>, namespace: &str, name: &str) -> Option<Arc<R>> {
+    Stored::read_as(store.get(&storage_key::text(R::KIND, namespace, name))?)
 }
 
 /// The stored objects of a kind in one namespace, or in all if it is empty.
 pub(super) fn lookup_all<R: Resource>(store: &Store<Stored>, namespace: &str) -> Vec<Arc<R>> {
     let range = storage_key::range(R::KIND, namespace);
-    store.iter(&range).filter_map(|entry| R::of(Stored::peek(entry)?).cloned()).collect()
+    store.iter(&range).filter_map(|entry| Stored::read_as::<R>(entry)).collect()
 }
 
 /// The name for error messages: the `generateName` prefix if the name has not been generated yet.

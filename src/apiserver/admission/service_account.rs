@@ -41,7 +41,7 @@ pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box
             format!("error looking up service account {namespace}/{name}: serviceaccount \"{name}\" not found");
         return Err(Box::new(Status::forbidden(Kind::Pod, &pod_name, &reason)));
     };
-    if should_automount(spec, account) {
+    if should_automount(spec, &account) {
         mount_token(spec, ctx.random);
         pod.extract_token_volume();
     }

@@ -107,11 +107,14 @@ impl Configuration {
 
 fn in_force<R: Resource>(store: &Store<Stored>) -> BTreeMap<Arc<str>, Arc<R>> {
     let range = storage_key::range(R::KIND, "");
-    let stored =
-        store.iter(&range).filter_map(|entry| Stored::peek(entry)).filter(|object| !MANDATORY.contains(&object.name()));
+    let stored = store
+        .iter(&range)
+        .filter_map(|entry| Stored::read(entry))
+        .filter(|object| !MANDATORY.contains(&object.name()))
+        .collect::<Vec<_>>();
     DEFAULTS
         .iter()
-        .chain(stored)
+        .chain(&stored)
         .filter_map(|object| Some((object.name().into(), Arc::clone(R::of(object)?))))
         .collect()
 }

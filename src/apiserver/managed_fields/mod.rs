@@ -23,4 +23,4 @@ mod update;
 pub(super) use apply::{ApplyRequest, apply};
 pub(super) use manager::{Managers, SubmittedManagers};
 pub use ownership::Ownership;
-pub(super) use ownership::Writer;
+pub(super) use ownership::{Submitted, Writer};

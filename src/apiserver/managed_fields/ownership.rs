@@ -9,7 +9,9 @@ use podlab_model::{Kind, Meta, Object};
 use super::manager::{Managers, entry_time};
 use super::snapshot::{Snapshot, same_meta};
 use super::update::{WriteTarget, to_go_value, zero_value};
+use crate::object_cell::ObjectCell;
 use crate::pod_interner::PodInterner;
+use crate::stored::Stored;
 
 /// A chain of this length is collapsed, which bounds the number of old states retained.
 const CHAIN_DEPTH_MAX: u8 = 6;
@@ -47,6 +49,17 @@ pub(crate) struct Writer {
     pub(crate) now: SimTime,
 }
 
+/// How the object of an update relates to the one that will be stored.
+#[derive(Clone, Copy)]
+pub(crate) enum Submitted<'a> {
+    /// It is a status or scale, whose consecutive updates coalesce into one record.
+    Subresource,
+    /// It is stored as it is.
+    Final,
+    /// Admission may still change it.
+    Preliminary(&'a Object),
+}
+
 /// Kinds whose objects are stored as submitted, apart from unmanaged fields.
 fn is_stored_as_sent(kind: Kind) -> bool {
     matches!(kind, Kind::Event | Kind::Lease | Kind::EndpointSlice)
@@ -63,20 +76,24 @@ impl Ownership {
         if may_be_empty && created.managers(sent).is_empty() { Self::default() } else { created }
     }
 
-    /// Records a client's update; `sent` is the submitted object if it differs from the one to be stored.
+    /// Records a client's update of `old`, which was read from `stored`.
     pub(crate) fn after_update(
         &self,
         writer: Writer,
-        old: &Object,
-        sent: Option<&Object>,
+        (stored, old): (&Stored, &Object),
+        sent: Submitted<'_>,
         next: &Object,
         interner: &mut PodInterner,
     ) -> Self {
         // An object without managers stays untracked until its first apply.
         let Some(node) = &self.0 else { return Self::default() };
-        let to = sent
-            .filter(|sent| !is_stored_as_sent(sent.kind()))
-            .map(|sent| Snapshot::capture(sent, Some(sent), interner));
+        let to = match sent {
+            Submitted::Subresource => None,
+            Submitted::Final => Some(Snapshot::Next),
+            Submitted::Preliminary(sent) => {
+                (!is_stored_as_sent(sent.kind())).then(|| Snapshot::capture(sent, Some(sent), interner))
+            }
+        };
         match &**node {
             // Consecutive writes by one manager are coalesced.
             Node::Deferred(last) if to.is_none() && last.to.is_none() && last.is_by(&writer) => {
@@ -84,9 +101,9 @@ impl Ownership {
             }
             Node::Deferred(last) if last.depth >= CHAIN_DEPTH_MAX => {
                 let computed = Self::from_managers(&self.managers(old));
-                computed.with_record(writer, Some(Snapshot::capture(old, Some(next), interner)), to)
+                computed.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to)
             }
-            _ => self.with_record(writer, Some(Snapshot::capture(old, Some(next), interner)), to),
+            _ => self.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to),
         }
     }
 
@@ -116,9 +133,17 @@ impl Ownership {
     pub(crate) fn deduplicate(&mut self, stored: &Object) {
         if let Some(Node::Deferred(last)) = self.0.as_mut().and_then(Arc::get_mut)
             && matches!(stored.kind(), Kind::Node | Kind::Endpoints)
-            && matches!(&last.to, Some(Snapshot::Object(sent)) if sent == stored)
+            && matches!(&last.to, Some(Snapshot::Object(sent)) if sent.copy() == *stored)
         {
             last.to = Some(Snapshot::Next);
+        }
+    }
+
+    /// The copy that the last write keeps of what its client sent, unless that is a Pod.
+    pub(crate) fn submitted_object(&self) -> Option<&Arc<ObjectCell>> {
+        match self.0.as_deref()? {
+            Node::Deferred(WriteRecord { to: Some(Snapshot::Object(cell)), .. }) => Some(cell),
+            _ => None,
         }
     }
 

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
+use crate::object_cell::ObjectCell;
 use crate::pod_interner::PodInterner;
+use crate::stored::Stored;
 use podlab_model::core::{PodSpec, PodStatus};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::per_pod_spec::PerPodSpec;
@@ -11,37 +13,50 @@ use podlab_model::{Object, Pod};
 #[derive(Clone, Debug)]
 pub(crate) enum Snapshot {
     /// Pods are very numerous, so their specs and statuses are interned.
-    Pod {
-        /// `None` where labels, annotations, owners and finalizers are those of the next state.
-        meta: Option<Box<ObjectMeta>>,
-        spec: Arc<PodSpec>,
-        status: Arc<PodStatus>,
-        own: PerPodSpec,
-    },
+    Pod(Arc<PodSnapshot>),
     /// Any other object, shared.
-    Object(Object),
+    Object(Arc<ObjectCell>),
     /// Equal to the state that followed it.
     Next,
 }
 
+#[derive(Debug)]
+pub(crate) struct PodSnapshot {
+    /// `None` where labels, annotations, owners and finalizers are those of the next state.
+    meta: Option<Box<ObjectMeta>>,
+    spec: Arc<PodSpec>,
+    status: Arc<PodStatus>,
+    own: PerPodSpec,
+}
+
 impl Snapshot {
+    /// `object` is that of `stored`. Sharing its cell lets it be packed with the history.
+    pub(super) fn of_stored(stored: &Stored, object: &Object, next: &Object, interner: &mut PodInterner) -> Self {
+        match (object, stored.cell()) {
+            (Object::Node(_), Some(cell)) => Self::Object(Arc::clone(cell)),
+            _ => Self::capture(object, Some(next), interner),
+        }
+    }
+
     /// `next` is the following state, if it is already known.
     pub(crate) fn capture(object: &Object, next: Option<&Object>, interner: &mut PodInterner) -> Self {
-        let Object::Pod(pod) = object else { return Self::Object(object.clone()) };
+        let Object::Pod(pod) = object else { return Self::Object(ObjectCell::new(object.clone())) };
         let meta = next.filter(|next| !same_meta(object.meta(), next.meta())).map(|_| Box::new(pod.metadata.clone()));
         let spec = match next {
             Some(Object::Pod(next)) if Arc::ptr_eq(&next.spec, &pod.spec) => Arc::clone(&pod.spec),
             _ => interner.intern_submitted_spec(pod),
         };
-        Self::Pod { meta, spec, status: interner.intern_status(&pod.status), own: pod.per_pod_spec().clone() }
+        let (status, own) = (interner.intern_status(&pod.status), pod.per_pod_spec().clone());
+        Self::Pod(Arc::new(PodSnapshot { meta, spec, status, own }))
     }
 
     /// Rebuilds the object; `next` is the state that followed it.
     pub(super) fn restore(&self, next: &Object) -> Object {
         match self {
-            Self::Object(object) => object.clone(),
+            Self::Object(cell) => cell.copy(),
             Self::Next => next.clone(),
-            Self::Pod { meta, spec, status, own } => {
+            Self::Pod(snapshot) => {
+                let PodSnapshot { meta, spec, status, own } = &**snapshot;
                 let meta = meta.as_ref().map_or_else(|| next.meta().clone(), |meta| (**meta).clone());
                 let mut pod = Pod::from_parts(meta, Arc::clone(spec), own.clone());
                 pod.status = Arc::clone(status);

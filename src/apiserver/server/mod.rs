@@ -30,6 +30,7 @@ use super::custom_resources;
 use super::effect::{Ctx, Effect, Inbound};
 use super::flow_control::{self, FlowControl};
 use super::options::ServerOptions;
+use super::pack_queue::PackQueue;
 use super::pod_interner::PodInterner;
 use super::request::{CallId, Caller, Payload, Subresource, Verb};
 use super::status::{Details, Reason, Status};
@@ -70,6 +71,7 @@ pub struct ApiServer {
     /// The store's revision at the compactor's last tick.
     next_compaction_revision: Option<Revision>,
     interner: PodInterner,
+    pack_queue: PackQueue,
     gates: FeatureGates,
     /// Whether any admission webhook or policy exists; `None` after invalidation.
     dynamic_admission_cache: Option<bool>,
@@ -99,6 +101,7 @@ impl ApiServer {
             event_lease: None,
             next_compaction_revision: None,
             interner: PodInterner::default(),
+            pack_queue: PackQueue::default(),
             gates: FeatureGates::default(),
             dynamic_admission_cache: None,
         }
@@ -251,6 +254,7 @@ impl ApiServer {
             self.dynamic_admission_cache = None;
         }
         self.watches.fan_out(events, ctx.effects);
+        self.pack_queue.on_applied(events, ctx.store);
         self.convert_watch_events(ctx);
         self.resume_revision_waiters(revision, ctx);
     }

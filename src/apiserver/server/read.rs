@@ -69,7 +69,7 @@ impl ApiServer {
         let indexed = selection.required_node().and_then(|node| self.pods_on(node, store));
         let mut entries = indexed.unwrap_or_else(|| store.iter(&range).collect());
         self.evaluated_objects += entries.len() as u64;
-        entries.retain(|entry| Stored::peek(entry).is_some_and(|object| selection.matches(object)));
+        entries.retain(|entry| selection.matches_entry(entry));
         let items = entries.iter().filter_map(|entry| Stored::read_for_response(entry, request.options.managed_fields));
         Ok(List { items: items.collect(), revision: store.revision().0, ..List::default() })
     }

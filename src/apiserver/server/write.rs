@@ -191,7 +191,7 @@ impl ApiServer {
         if write.has_generated_name {
             status.message.push_str(", the server was not able to generate a unique name for the object");
         }
-        if live.as_deref().and_then(Stored::peek).is_some_and(|object| object.meta().is_terminating()) {
+        if live.as_deref().and_then(Stored::read).is_some_and(|object| object.meta().is_terminating()) {
             status.message.insert_str(0, "object is being deleted: ");
         }
         self.reject(&pending, Box::new(status), ctx);
@@ -271,7 +271,7 @@ pub(super) fn cached_entry(inbound: &Inbound, ctx: &Ctx<'_>) -> CurrentEntry {
     if request.name.is_empty() || is_creation(inbound) {
         return None;
     }
-    ctx.store.get(&storage_key::for_object(request.kind, &request.namespace, &request.name)).cloned()
+    ctx.store.get(&storage_key::text(request.kind, &request.namespace, &request.name)).cloned()
 }
 
 /// The entry that a failed transaction read from the key.

@@ -76,8 +76,8 @@ fn matching_budgets(ctx: &WriteCtx<'_>, pod: &Pod) -> Vec<(Arc<KeyValue<Stored>>
         Selector::from_typed(selector).is_ok_and(|selector| selector.matches(pod.metadata.label_map()))
     };
     let found = ctx.store.iter(&range).filter_map(|entry| {
-        let budget = Stored::peek(entry).and_then(PodDisruptionBudget::of)?;
-        selects(budget).then(|| (Arc::clone(entry), Arc::clone(budget)))
+        let budget = Stored::read_as::<PodDisruptionBudget>(entry)?;
+        selects(&budget).then(|| (Arc::clone(entry), budget))
     });
     found.collect()
 }

@@ -174,7 +174,7 @@ impl Paginator<'_> {
     }
 
     fn selects(&self, entry: &KeyValue<Stored>) -> bool {
-        Stored::peek(entry).is_some_and(|object| self.selection.matches(object))
+        self.selection.matches_entry(entry)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::authorization::subresource_name;
-use crate::managed_fields::{Managers, Ownership, SubmittedManagers, Writer};
+use crate::managed_fields::{Managers, Ownership, Submitted, SubmittedManagers, Writer};
 use crate::request::Subresource;
 use crate::stored::Stored;
 use podlab_etcd::KeyValue;
@@ -58,15 +58,14 @@ impl WriteCtx<'_> {
         }
     }
 
-    /// `sent` is the submitted object, if admission may still change it.
     pub(super) fn ownership_after_update(
         &mut self,
         entry: &KeyValue<Stored>,
         old: &Object,
-        sent: Option<&Object>,
+        sent: Submitted<'_>,
         next: &Object,
     ) -> Ownership {
-        entry.value.ownership().after_update(self.writer(), old, sent, next, self.interner)
+        entry.value.ownership().after_update(self.writer(), (&entry.value, old), sent, next, self.interner)
     }
 
     /// For a change that has no field manager, such as a binding.
@@ -96,17 +95,23 @@ impl WriteCtx<'_> {
         submitted: SubmittedManagers,
     ) -> Ownership {
         let base = match submitted {
-            // A status is stored as submitted, so consecutive status updates coalesce into one record.
             SubmittedManagers::Keep if self.inbound.request.subresource == Subresource::Status => {
-                return self.ownership_after_update(entry, old, None, sent);
+                return self.ownership_after_update(entry, old, Submitted::Subresource, sent);
             }
-            SubmittedManagers::Keep => return self.ownership_after_update(entry, old, Some(sent), sent),
+            // No built-in plug-in changes a Node on update, and a copy of one is large.
+            SubmittedManagers::Keep if !self.has_dynamic_admission && is_node_with_same_status(sent, old) => {
+                return self.ownership_after_update(entry, old, Submitted::Final, sent);
+            }
+            SubmittedManagers::Keep => {
+                return self.ownership_after_update(entry, old, Submitted::Preliminary(sent), sent);
+            }
             // An object without managers stays untracked.
             SubmittedManagers::Reset => Managers::default(),
             SubmittedManagers::Replace(managers) => managers,
         };
         let known = Ownership::from_managers(&base);
-        let changed = known.after_update(self.writer(), old, Some(sent), sent, self.interner);
+        let changed =
+            known.after_update(self.writer(), (&entry.value, old), Submitted::Preliminary(sent), sent, self.interner);
         Ownership::from_managers(&changed.managers(sent))
     }
 
@@ -114,4 +119,8 @@ impl WriteCtx<'_> {
     pub(super) fn for_response(&self, object: Object, ownership: &Ownership) -> Object {
         if self.inbound.request.options.managed_fields { ownership.with_managed_fields(object) } else { object }
     }
+}
+
+fn is_node_with_same_status(sent: &Object, old: &Object) -> bool {
+    matches!((sent, old), (Object::Node(sent), Object::Node(old)) if sent.status == old.status)
 }

@@ -10,7 +10,7 @@ use crate::status::Status;
 use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::Store;
-use podlab_model::{Kind, Meta, Pod, Resource};
+use podlab_model::{Kind, Meta, Pod};
 
 use super::{Step, WriteCtx};
 
@@ -23,7 +23,7 @@ const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// 404 without such a Pod, 400 without such a container or node.
 pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload, Box<Status>> {
     let key = storage_key::for_object(Kind::Pod, &request.namespace, &request.name);
-    let pod = store.get(&key).and_then(|entry| Stored::peek(entry)).and_then(Pod::of);
+    let pod = store.get(&key).and_then(|entry| Stored::read_as::<Pod>(entry));
     let Some(pod) = pod else { return Err(Box::new(Status::not_found(Kind::Pod, &request.name))) };
     let container = match &request.body {
         Body::Log(options) => options.container.as_deref(),
@@ -31,7 +31,7 @@ pub(crate) fn locate(request: &Request, store: &Store<Stored>) -> Result<Payload
         _ => None,
     };
     if request.body != Body::PortForward {
-        check_container(pod, container.unwrap_or_default())?;
+        check_container(&pod, container.unwrap_or_default())?;
     }
     let node = pod.node_name();
     if !node.is_empty() {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde_json::{Map, Value, json};
 
 use crate::admission;
+use crate::managed_fields::Submitted;
 use crate::managed_fields::{self, ApplyRequest, Ownership};
 use crate::request::{Body, PatchType, Payload, Scale, Subresource, Verb};
 use crate::status::Status;
@@ -70,7 +71,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     }
     let ownership = match applied {
         Some(ownership) => ownership,
-        None => ctx.ownership_after_update(entry, &old, None, &object),
+        None => ctx.ownership_after_update(entry, &old, Submitted::Subresource, &object),
     };
     Ok(match update::store(ctx, entry, &old, object, Change { ownership, ..Change::new("scale") })? {
         step @ Step::Write(_) => step.with_reply(Reply::Scale),

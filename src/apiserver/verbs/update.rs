@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::admission::{self, resource_quota};
 use crate::allocation::{self, AllocationChanges};
-use crate::managed_fields::Ownership;
+use crate::managed_fields::{Ownership, Submitted};
 use crate::request::{Body, Payload, Request, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
@@ -49,7 +49,7 @@ fn patch_status(
     }
     let mut object = registry::with_status_of(old, sent);
     admission::admit_subresource(&mut object, old, &mut ctx.admission_ctx())?;
-    let ownership = ctx.ownership_after_update(entry, old, None, &object);
+    let ownership = ctx.ownership_after_update(entry, old, Submitted::Subresource, &object);
     store(ctx, entry, old, object, Change { ownership, ..Change::new("patch status") })
 }
 
@@ -197,7 +197,7 @@ pub(super) fn store(
     ownership.deduplicate(&object);
     let key = object.key();
     let cause = ctx.record_cause(verb, &key, || super::summary::describe_change(old, &object));
-    let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
+    let etcd_key = Arc::clone(&entry.key);
     let lease = if key.kind == Kind::Event { ctx.lease } else { None };
     let unchanged = Compare { key: etcd_key.clone(), condition: Condition::ModRevision(entry.mod_revision) };
     // The resourceVersion is set when the value is read.

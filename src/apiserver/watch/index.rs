@@ -76,6 +76,6 @@ impl Index {
 }
 
 /// The node of a Pod; empty for everything else.
-pub(super) fn node_of(object: Option<&Object>) -> &str {
+fn node_of(object: Option<&Object>) -> &str {
     object.and_then(Pod::of).map_or("", |pod| pod.node_name())
 }

@@ -220,14 +220,14 @@ impl Change {
     /// `None` if the etcd event is not about an object. `deleted_by` supplies the cause of a deletion.
     fn from_event(event: &Event<Stored>, deleted_by: impl FnOnce() -> CauseId) -> Option<Self> {
         let after = event.current.as_ref().and_then(|current| current.value.object_at(event.revision));
-        let previous = event.previous.as_ref().and_then(|previous| Stored::peek(previous));
+        let previous = event.previous.as_ref().and_then(|previous| Stored::read(previous));
         if after.is_none() && previous.is_none() {
             return None;
         }
         // The previous state is sent only if the object was deleted or stopped matching, and then with the new revision.
         let before = previous.map(|object| match after {
-            Some(_) => object.clone(),
-            None => with_revision(object, event.revision),
+            Some(_) => object,
+            None => with_revision(&object, event.revision),
         });
         let cause = match &event.current {
             Some(current) => current.value.cause(),
@@ -267,8 +267,7 @@ impl Change {
 /// The creation of each existing object that matches.
 pub(super) fn initial_changes(store: &Store<Stored>, selection: &Selection) -> Vec<Change> {
     let range = selection.key_range();
-    let selected =
-        store.iter(&range).filter(|entry| Stored::peek(entry).is_some_and(|object| selection.matches(object)));
+    let selected = store.iter(&range).filter(|entry| selection.matches_entry(entry));
     let changes = selected.map(|entry| Change {
         before: None,
         after: Stored::read(entry),
@@ -293,7 +292,7 @@ pub(super) fn changes_since(store: &Store<Stored>, selection: &Selection, seen: 
     let node = selection.required_node();
     let events = events.filter(|event| {
         let mut states = event.current.iter().chain(&event.previous);
-        node.is_none_or(|node| states.any(|entry| index::node_of(Stored::peek(entry)) == node))
+        node.is_none_or(|node| states.any(|entry| *entry.value.node() == *node))
     });
     Some(events.filter_map(|event| Change::from_event(event, || deletion_cause_at(store, event.revision))).collect())
 }

@@ -83,12 +83,9 @@ impl ObservedObjects {
     }
 
     fn apply_event(&mut self, event: &Event<Stored>) {
+        let kind = event.current.iter().chain(&event.previous).find_map(|entry| entry.value.kind());
+        let Some(kind) = kind.filter(|kind| *kind == Kind::Pod || self.kinds.contains(kind)) else { return };
         let current = event.current.as_deref().and_then(Stored::read);
-        let known = current
-            .as_ref()
-            .map(Object::kind)
-            .or_else(|| event.previous.as_deref().and_then(Stored::peek).map(Object::kind));
-        let Some(kind) = known else { return };
         if let Some(object) = &current {
             self.record_exits(object, event.revision);
         }
@@ -96,13 +93,11 @@ impl ObservedObjects {
             return;
         }
         self.changed.insert(kind, event.revision);
-        match (current, event.previous.as_deref().and_then(Stored::peek)) {
-            (Some(object), _) => self.insert_object(&object),
-            (None, Some(gone)) => {
-                let key = (Arc::from(gone.namespace()), Arc::from(gone.name()));
-                self.objects.entry(kind).or_default().remove(&key);
-            }
-            (None, None) => {}
+        if let Some(object) = current {
+            self.insert_object(&object);
+        } else if let Some(gone) = event.previous.as_deref().and_then(Stored::read) {
+            let key = (Arc::from(gone.namespace()), Arc::from(gone.name()));
+            self.objects.entry(kind).or_default().remove(&key);
         }
     }
 

@@ -5,8 +5,6 @@
 pub(super) mod mutating;
 mod params;
 
-use std::sync::Arc;
-
 use serde_json::{Value, json};
 
 use crate::authorization::{self, Decision};
@@ -150,7 +148,7 @@ fn policy_scope(attrs: &Attributes<'_>, param: &Value, ctx: &AdmissionCtx<'_>, r
         Kind::Namespace => None,
         _ => lookup::<Namespace>(ctx.store, "", &attrs.request.namespace),
     };
-    let namespace = namespace.map_or(Value::Null, |namespace| Object::Namespace(Arc::clone(namespace)).to_value());
+    let namespace = namespace.map_or(Value::Null, |namespace| Object::Namespace(namespace).to_value());
     let authz = authorization::Attributes::from_request(attrs.request, &attrs.request.user);
     let resource = json!({
         "group": authz.group, "resource": authz.resource, "subresource": authz.subresource,

@@ -9,7 +9,7 @@ use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::{Event, Key, KeyValue, Store};
 use podlab_model::core::PersistentVolumeClaim;
-use podlab_model::{Kind, Meta, Pod, Resource};
+use podlab_model::{Kind, Meta, Pod};
 
 use super::references;
 
@@ -23,23 +23,23 @@ impl Graph {
     pub(in crate::authorization) fn from_store(store: &Store<Stored>) -> Self {
         let mut graph = Self::default();
         for entry in store.iter(&storage_key::range(Kind::Pod, "")) {
-            graph.add(node_of(Some(entry)), &entry.key);
+            graph.add(&entry.value.node(), &entry.key);
         }
         graph
     }
 
     pub(in crate::authorization) fn on_pod_event(&mut self, event: &Event<Stored>) {
-        let (before, after) = (node_of(event.previous.as_ref()), node_of(event.current.as_ref()));
+        let (before, after) = (node_of(&event.previous), node_of(&event.current));
         if before == after {
             return;
         }
-        if let Some(pods) = self.pods.get_mut(before) {
+        if let Some(pods) = self.pods.get_mut(&before) {
             Arc::make_mut(pods).remove(&event.key);
             if pods.is_empty() {
-                self.pods.remove(before);
+                self.pods.remove(&before);
             }
         }
-        self.add(after, &event.key);
+        self.add(&after, &event.key);
     }
 
     fn add(&mut self, node: &str, key: &Key) {
@@ -68,11 +68,10 @@ impl Graph {
             _ => (kind, namespace, name),
         };
         let keys = self.pod_keys(node);
-        let mut pods =
-            keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::peek(entry)).filter_map(Pod::of);
+        let mut pods = keys.filter_map(|key| store.get(key)).filter_map(|entry| Stored::read_as::<Pod>(entry));
         pods.any(|pod| {
             pod.metadata.namespace() == namespace
-                && if kind == Kind::Pod { pod.metadata.name() == name } else { references::refers_to(pod, kind, name) }
+                && if kind == Kind::Pod { pod.metadata.name() == name } else { references::refers_to(&pod, kind, name) }
         })
     }
 }
@@ -80,16 +79,16 @@ impl Graph {
 /// The namespace and name of a volume's claim, if the binding is mutual.
 fn bound_claim(volume: &str, store: &Store<Stored>) -> Option<(String, String)> {
     let entry = store.get(&storage_key::for_object(Kind::PersistentVolume, "", volume))?;
-    let volume = podlab_model::core::PersistentVolume::of(Stored::peek(entry)?)?;
+    let volume = Stored::read_as::<podlab_model::core::PersistentVolume>(entry)?;
     let claim = volume.spec.as_ref()?.claim_ref.as_ref()?;
     let (namespace, name) = (claim.namespace.clone()?, claim.name.clone()?);
     let entry = store.get(&storage_key::for_object(Kind::PersistentVolumeClaim, &namespace, &name))?;
-    let claim = PersistentVolumeClaim::of(Stored::peek(entry)?)?;
+    let claim = Stored::read_as::<PersistentVolumeClaim>(entry)?;
     let bound = claim.spec.as_ref()?.volume_name.as_deref()?;
     (bound == volume.metadata.name()).then_some((namespace, name))
 }
 
 /// The node of a Pod; empty when it has none.
-fn node_of(entry: Option<&Arc<KeyValue<Stored>>>) -> &str {
-    entry.and_then(|entry| Stored::peek(entry)).and_then(Pod::of).map_or("", |pod| pod.node_name())
+fn node_of(entry: &Option<Arc<KeyValue<Stored>>>) -> Arc<str> {
+    entry.as_ref().map(|entry| entry.value.node()).unwrap_or_default()
 }

@@ -12,8 +12,8 @@ use crate::request::User;
 use crate::storage_key;
 use crate::stored::Stored;
 use podlab_etcd::Store;
+use podlab_model::Kind;
 use podlab_model::storage::VolumeAttachment;
-use podlab_model::{Kind, Resource};
 
 use super::{Attributes, Decision};
 
@@ -184,7 +184,7 @@ impl NodeAuthorizer<'_> {
 
     fn owns_attachment(&self, name: &str) -> bool {
         let entry = self.store.get(&storage_key::for_object(Kind::VolumeAttachment, "", name));
-        let attachment = entry.and_then(|entry| Stored::peek(entry)).and_then(VolumeAttachment::of);
+        let attachment = entry.and_then(|entry| Stored::read_as::<VolumeAttachment>(entry));
         attachment.is_some_and(|attachment| attachment.spec.node_name == self.node)
     }
 }

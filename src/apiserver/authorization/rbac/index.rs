@@ -202,13 +202,13 @@ fn resolve_role(role: &RoleRef, namespace: &str, store: &Store<Stored>) -> Rules
 
 fn get<R: Resource>(store: &Store<Stored>, namespace: &str, name: &str) -> Option<Arc<R>> {
     let entry = store.get(&storage_key::for_object(R::KIND, namespace, name))?;
-    R::of(Stored::peek(entry)?).cloned()
+    Stored::read_as::<R>(entry)
 }
 
 fn for_each_object<R: Resource>(store: &Store<Stored>, kind: Kind, mut visit: impl FnMut(&Arc<R>)) {
     for entry in store.iter(&storage_key::range(kind, "")) {
-        if let Some(object) = Stored::peek(entry).and_then(R::of) {
-            visit(object);
+        if let Some(object) = Stored::read_as::<R>(entry) {
+            visit(&object);
         }
     }
 }
