@@ -7,6 +7,8 @@ use podlab_engine::{Cause, CauseId, SimDuration, SimTime, Stream, Trace};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object};
 
+use super::recorder::EventType;
+
 /// A process that lives on the API: the scheduler, the controller manager, a kubelet.
 pub trait Component {
     fn start(&mut self, ctx: &mut Ctx<'_>);
@@ -90,10 +92,16 @@ pub enum Effect {
 #[derive(Clone, Debug, Default)]
 pub struct EffectBuffer {
     next_ticket: u64,
+    is_fast_start: bool,
     effects: Vec<(CauseId, Effect)>,
 }
 
 impl EffectBuffer {
+    /// See [`Ctx::is_fast_start`].
+    pub fn set_fast_start(&mut self, is_on: bool) {
+        self.is_fast_start = is_on;
+    }
+
     /// Takes the effects in order, each with its cause.
     pub fn take(&mut self) -> Vec<(CauseId, Effect)> {
         std::mem::take(&mut self.effects)
@@ -116,6 +124,18 @@ pub struct Ctx<'a> {
 }
 
 impl Ctx<'_> {
+    /// Whether the cluster is being set up with nobody watching, so that only the settled state counts.
+    #[must_use]
+    pub fn is_fast_start(&self) -> bool {
+        self.desk.is_fast_start
+    }
+
+    /// A fast start keeps the warnings, which explain what has not come up.
+    #[must_use]
+    pub fn writes_events(&self, event_type: EventType) -> bool {
+        event_type == EventType::Warning || !self.is_fast_start()
+    }
+
     pub fn send(&mut self, request: Request) -> CallId {
         self.desk.next_ticket += 1;
         let ticket = CallId(self.desk.next_ticket);

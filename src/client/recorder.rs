@@ -142,7 +142,9 @@ impl Recorder {
         reason: &str,
         message: impl Into<Arc<str>>,
     ) {
-        self.correlate(ctx, reference(object), event_type, reason, message.into());
+        if ctx.writes_events(event_type) {
+            self.correlate(ctx, reference(object), event_type, reason, message.into());
+        }
     }
 
     /// Records an event about a reference, which may name a field (`spec.containers{web}`).
@@ -154,7 +156,9 @@ impl Recorder {
         reason: &str,
         message: impl Into<Arc<str>>,
     ) {
-        self.correlate(ctx, regarding, event_type, reason, message.into());
+        if ctx.writes_events(event_type) {
+            self.correlate(ctx, regarding, event_type, reason, message.into());
+        }
     }
 
     /// Records an event as the scheduler does, with the action that failed or succeeded.
@@ -167,7 +171,9 @@ impl Recorder {
         action: &'static str,
         note: impl Into<Arc<str>>,
     ) {
-        self.write_series(ctx, reference(object), event_type, reason, note.into(), action);
+        if ctx.writes_events(event_type) {
+            self.write_series(ctx, reference(object), event_type, reason, note.into(), action);
+        }
     }
 
     /// Writes an event of a series. The key holds the resource version of the object, so a changed object begins a

@@ -20,6 +20,7 @@ use crate::actor::{Actor, ActorId, Role};
 use crate::control_plane::node::ControlPlaneNode;
 use crate::control_plane::{ControlPlane, static_pods};
 use crate::external::ExternalClients;
+use crate::fast_start::FastStart;
 use crate::host::Hosts;
 use crate::index::{ControlPlaneIndex, IndexVec, NodeIndex};
 use crate::kubectl::Kubectl;
@@ -70,6 +71,7 @@ impl Cluster {
             kubectl: Kubectl::new(spec.kubeconfig()),
             external: ExternalClients::default(),
             steps: 0,
+            fast_start: FastStart::default(),
             spec: Arc::new(spec),
         };
         cluster.add_control_plane_nodes();
@@ -156,11 +158,13 @@ impl Cluster {
         let groups = groups.iter().chain(&["system:authenticated"]).map(|group| Arc::from(*group)).collect();
         let user = Arc::new(User { name: user.into(), groups, ..User::default() });
         let identity = Identity { actor: actor.into(), user, agent: agent.into(), host: host.into() };
+        let mut effects = EffectBuffer::default();
+        effects.set_fast_start(self.fast_start.is_on);
         self.actors.push(Actor {
             id,
             role,
             identity,
-            effects: EffectBuffer::default(),
+            effects,
             random: self.seed.stream(&format!("{actor} {}", id.0)),
             is_up: false,
             incarnation: 0,

@@ -16,6 +16,7 @@ pub mod boot;
 mod control_plane;
 pub mod explain;
 pub mod external;
+mod fast_start;
 pub mod fault;
 pub mod hall;
 mod host;

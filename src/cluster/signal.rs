@@ -37,6 +37,8 @@ pub enum Signal {
         cause: CauseId,
         incoming: Box<Incoming>,
     },
+    /// The watch events that a fast start has held back are due.
+    WatchBatch { actor: ActorId, call_id: CallId },
     /// A component starts or restarts.
     Start {
         actor: ActorId,

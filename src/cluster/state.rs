@@ -7,6 +7,7 @@ use podlab_engine::{Agenda, Cause, CauseId, Seed, SimDuration, SimTime, Trace};
 use crate::actor::{Actor, ActorId};
 use crate::control_plane::ControlPlane;
 use crate::external::ExternalClients;
+use crate::fast_start::FastStart;
 use crate::hall::Hall;
 use crate::host::Hosts;
 use crate::index::IndexVec;
@@ -27,6 +28,7 @@ pub struct Cluster {
     pub(crate) trace: Trace,
     pub(crate) spec: Arc<ClusterSpec>,
     pub(crate) steps: u64,
+    pub(crate) fast_start: FastStart,
     pub(crate) actors: IndexVec<ActorId, Actor>,
     pub(crate) control_plane: ControlPlane,
     pub(crate) nodes: Nodes,

@@ -27,6 +27,7 @@ impl Cluster {
             Signal::Deliver { actor, incarnation, cause, incoming } => {
                 self.on_deliver(actor, incarnation, cause, *incoming)
             }
+            Signal::WatchBatch { actor, call_id } => self.on_watch_batch(actor, call_id),
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),
             Signal::MachineWake(node_index) => self.on_machine_wake(node_index),
             Signal::Hop(hop) => self.on_hop(*hop),

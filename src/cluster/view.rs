@@ -148,6 +148,7 @@ impl Cluster {
     pub fn last_cause(&self, key: &ObjectKey) -> Option<CauseId> {
         let path = storage_key::for_object(key.kind, &key.namespace, &key.name);
         let stored = self.store().and_then(|store| store.get(&path)).map(|entry| entry.value.cause());
+        let stored = stored.map(|cause| if cause.is_some() { cause } else { self.fast_start.cause });
         let named = key.path();
         stored.or_else(|| self.trace.iter().rev().find(|(_, cause)| *cause.object == *named).map(|(id, _)| id))
     }

@@ -65,6 +65,11 @@ impl Trace {
         Self { chunks: Vec::new(), recording }
     }
 
+    /// Returns the previous setting.
+    pub fn set_recording(&mut self, recording: Recording) -> Recording {
+        std::mem::replace(&mut self.recording, recording)
+    }
+
     /// Check this before building an expensive description.
     #[must_use]
     pub fn is_recording(&self) -> bool {

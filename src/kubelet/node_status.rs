@@ -52,9 +52,15 @@ pub fn network_error(shared: &Shared) -> Option<String> {
 
 impl NodeStatusReporter {
     pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
-        scope.node_event(EventType::Normal, "Starting", "Starting kubelet.");
-        scope.node_event(EventType::Warning, "InvalidDiskCapacity", "invalid capacity 0 on image filesystem");
-        scope.node_event(EventType::Normal, "NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
+        if !scope.ctx.is_fast_start() {
+            scope.node_event(EventType::Normal, "Starting", "Starting kubelet.");
+            scope.node_event(EventType::Warning, "InvalidDiskCapacity", "invalid capacity 0 on image filesystem");
+            scope.node_event(
+                EventType::Normal,
+                "NodeAllocatableEnforced",
+                "Updated Node Allocatable limit across pods",
+            );
+        }
         self.register(scope);
         // Upstream checks every ten seconds and reports only changes. Here a change triggers a report, and the timer
         // only repeats it. Each node has a different moment.

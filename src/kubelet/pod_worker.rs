@@ -275,7 +275,9 @@ impl PodWorker {
 
     /// Finishes the current activity after `span`.
     pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
-        let at = scope.now() + span;
+        let is_start_delay =
+            self.stage == Stage::Sync && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
+        let at = if is_start_delay && scope.ctx.is_fast_start() { scope.now() } else { scope.now() + span };
         self.step_at = Some(at);
         scope.wake(self.number, at);
     }

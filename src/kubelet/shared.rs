@@ -149,6 +149,9 @@ impl Scope<'_, '_> {
         reason: &str,
         message: impl Into<Arc<str>>,
     ) {
+        if !self.ctx.writes_events(event_type) {
+            return;
+        }
         let mut about = reference(&Object::Pod(Arc::clone(pod)));
         about.field_path = Some(field);
         self.shared.recorder.event_about(self.ctx, about, event_type, reason, message);

@@ -15,10 +15,15 @@ use super::shared::{Call, Scope};
 
 /// How long to wait after a failed write. Source: `status_manager.go`, `syncPeriod`.
 const SYNC_PERIOD: SimDuration = SimDuration::from_secs(10);
+/// In a fast start, a Pod that has no container after this time reports why.
+const FAST_START_SILENCE: SimDuration = SimDuration::from_secs(3);
 
 impl PodWorker {
     /// Computes the status, and sends it if it has changed.
     pub fn publish(&mut self, scope: &mut Scope<'_, '_>) {
+        if scope.ctx.is_fast_start() && self.defer_first_status(scope) {
+            return;
+        }
         let (status, final_phase) = self.compute_status(scope);
         self.report.final_phase = final_phase;
         if *self.report.status == status {
@@ -35,6 +40,19 @@ impl PodWorker {
         if self.stage == Stage::Sync {
             self.trigger_probes(scope);
         }
+    }
+
+    /// Returns whether the status can wait for the first container.
+    fn defer_first_status(&mut self, scope: &mut Scope<'_, '_>) -> bool {
+        let deadline = self.seen_at + FAST_START_SILENCE;
+        let is_starting = self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
+        let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
+        if !can_wait {
+            self.refresh_at.take_if(|at| *at == deadline);
+        } else if self.refresh_at.is_none() {
+            self.refresh_after(deadline.since(scope.now()), scope);
+        }
+        can_wait
     }
 
     /// Sends the status again if the node controller has marked the Pod as not ready while the node was unreachable. That leaves

@@ -102,6 +102,14 @@ impl Scenario {
     /// Waits for the control plane, applies the scenario's objects, starts its clients and runs for the `settle` time. Returns
     /// the error message if an object was refused.
     pub fn settle(&self, cluster: &mut Cluster) -> Option<String> {
+        if self.spec().fast_start {
+            cluster.with_fast_start(|cluster| self.set_up(cluster))
+        } else {
+            self.set_up(cluster)
+        }
+    }
+
+    fn set_up(&self, cluster: &mut Cluster) -> Option<String> {
         cluster.run_until(cluster.now() + BOOT_TIME);
         for (index, object) in self.spec().manifests.iter().enumerate() {
             if let Some(refusal) = apply(cluster, OWN_INVOCATIONS + index as u64, object) {

@@ -85,6 +85,10 @@ pub struct ScenarioSpec {
     /// How long the cluster runs before the learner arrives, such as `30s`.
     #[serde(default = "default_settle")]
     pub settle: Duration,
+    /// For thousands of nodes or Pods: the time before the learner arrives leaves no Normal Events and no causes, and Pods are
+    /// scheduled and started without the usual delays.
+    #[serde(default)]
+    pub fast_start: bool,
     /// What happens while the learner works, counted from the arrival.
     #[serde(default)]
     pub timeline: Vec<TimelineEntry>,

@@ -17,8 +17,8 @@ const BOOT: SimDuration = SimDuration::from_secs(30);
 /// A run is given up after this much simulated time.
 const TIMEOUT: SimDuration = SimDuration::from_secs(3_600);
 
-/// A little below the scheduler's lowest simulated rate, which it has with some 3,000 nodes.
-const PODS_PER_SECOND: u32 = 450;
+/// Half of what the scheduler binds in a simulated second of a fast start.
+const PODS_PER_SECOND: u32 = 50_000;
 /// By then a bound Pod is running.
 const START_SECONDS: u32 = 5;
 
@@ -115,6 +115,7 @@ spec:
     etcdQuota: 8Gi
     nodes: [{{count: {nodes}, allocatable: {{cpu: '4', memory: 32Gi, pods: '110', ephemeral-storage: 100Gi}}}}]
   settle: {settle}s
+  fastStart: true
   steps:
   - say: {{en: Cordon a node.}}
     goal: {{title: {{en: A node is cordoned}}, expr: 'nodes().exists(n, !n.schedulable)'}}

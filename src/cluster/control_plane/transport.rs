@@ -207,7 +207,7 @@ impl Cluster {
             ServerEffect::Respond { outcome, .. } => self.send_outcome(caller, call_id, outcome, cause, delay),
             ServerEffect::Watch { events, .. } => {
                 let delay = delay + SimDuration::from_micros(self.spec.delays.watch);
-                self.deliver(caller, CauseId::NONE, Incoming::Watch { ticket: call_id, events }, delay);
+                self.deliver_watch(caller, call_id, events, delay);
             }
             ServerEffect::WatchClosed { status, .. } => {
                 self.control_plane.open_requests.remove(&(caller, call_id));

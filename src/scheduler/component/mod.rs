@@ -50,6 +50,9 @@ pub(super) const TIMER_BINDING: u16 = 4;
 /// Node metrics are due.
 pub(super) const TIMER_METRICS: u16 = 5;
 
+/// Not zero, so that bindings are answered while others are made.
+const FAST_START_CYCLE: SimDuration = SimDuration::from_micros(10);
+
 /// The scheduler process.
 #[derive(Clone)]
 pub struct Scheduler {
@@ -221,7 +224,9 @@ impl Scheduler {
         ctx.cause = podlab_engine::CauseId::NONE;
         if !self.is_busy && self.leads() && self.informers.have_synced() && self.queue.is_ready() {
             self.is_busy = true;
-            ctx.timer(self.algorithm.duration(&self.cache.snapshot), Timer::new(TIMER_CYCLE, 0));
+            let duration =
+                if ctx.is_fast_start() { FAST_START_CYCLE } else { self.algorithm.duration(&self.cache.snapshot) };
+            ctx.timer(duration, Timer::new(TIMER_CYCLE, 0));
         }
         if let Some(at) = self.queue.next_flush()
             && self.backoff_at.is_none_or(|earlier| at < earlier)

@@ -1,0 +1,77 @@
+//! A fast start reaches a settled cluster without simulating the way there in detail.
+//!
+//! All components run, so any workload ends as it would otherwise. They leave out what only shows in passing: Normal Events,
+//! the trace, the statuses of a Pod before its first container, and the delays of scheduler and kubelet. Each of them asks
+//! [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
+
+use std::collections::BTreeMap;
+
+use podlab_apiserver::{CallId, WatchEvent};
+use podlab_client::Incoming;
+use podlab_engine::trace::Recording;
+use podlab_engine::{CauseId, SimDuration};
+use podlab_model::Kind;
+
+use crate::actor::{ActorId, Role};
+use crate::signal::Signal;
+use crate::state::Cluster;
+
+/// A kubelet gets the Pods of this span at once and starts them in a row, while its node is in the processor's cache.
+const BATCH_TIME: SimDuration = SimDuration::from_secs(1);
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct FastStart {
+    pub(crate) is_on: bool,
+    /// Stands for all causes that were not recorded.
+    pub(crate) cause: CauseId,
+    batches: BTreeMap<(ActorId, CallId), Vec<WatchEvent>>,
+}
+
+impl Cluster {
+    /// Calls `setup`, in which the cluster runs as a fast start.
+    pub fn with_fast_start<R>(&mut self, setup: impl FnOnce(&mut Self) -> R) -> R {
+        let text = "the cluster with fastStart, which records no causes";
+        self.fast_start.cause = self.record(CauseId::NONE, "podlab", "set up", "", text);
+        let recording = self.trace.set_recording(Recording::Off);
+        self.set_fast_start(true);
+        let result = setup(self);
+        self.set_fast_start(false);
+        self.trace.set_recording(recording);
+        result
+    }
+
+    fn set_fast_start(&mut self, is_on: bool) {
+        self.fast_start.is_on = is_on;
+        self.actors.iter_mut().for_each(|actor| actor.effects.set_fast_start(is_on));
+    }
+
+    /// Delivers watch events after `delay`, or with the batch that they belong to.
+    pub(crate) fn deliver_watch(
+        &mut self,
+        actor: ActorId,
+        call_id: CallId,
+        events: Vec<WatchEvent>,
+        delay: SimDuration,
+    ) {
+        if let Some(batch) = self.fast_start.batches.get_mut(&(actor, call_id)) {
+            batch.extend(events);
+        } else if self.fast_start.is_on
+            && matches!(self.actors[actor].role, Role::Kubelet(_))
+            && events.iter().any(is_new_pod)
+        {
+            self.fast_start.batches.insert((actor, call_id), events);
+            self.schedule_after(BATCH_TIME, Signal::WatchBatch { actor, call_id });
+        } else {
+            self.deliver(actor, CauseId::NONE, Incoming::Watch { ticket: call_id, events }, delay);
+        }
+    }
+
+    pub(crate) fn on_watch_batch(&mut self, actor: ActorId, call_id: CallId) {
+        let events = self.fast_start.batches.remove(&(actor, call_id)).expect("a batch has one signal");
+        self.deliver(actor, CauseId::NONE, Incoming::Watch { ticket: call_id, events }, SimDuration::ZERO);
+    }
+}
+
+fn is_new_pod(event: &WatchEvent) -> bool {
+    event.kind == podlab_apiserver::WatchEventKind::Added && event.object.kind() == Kind::Pod
+}
