@@ -22,6 +22,7 @@ pub mod fs;
 mod http;
 pub mod image;
 pub mod kernel;
+mod lazy;
 pub mod program;
 pub mod runtime;
 pub mod security;

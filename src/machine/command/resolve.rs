@@ -145,8 +145,7 @@ pub fn resolve_locally(name: &str, kernel: &mut Kernel<'_>) -> Option<IpAddr> {
     if let Ok(address) = name.parse() {
         return Some(address);
     }
-    kernel.sandbox.fill_pod_files();
-    let crate::fs::Node::File(file) = kernel.sandbox.pod_files.get(&["etc", "hosts"])? else { return None };
+    let crate::fs::Node::File(file) = kernel.sandbox.fill_pod_files().get(&["etc", "hosts"])? else { return None };
     let text = file.bytes();
     let text = String::from_utf8_lossy(&text);
     let lines = text.lines().filter(|line| !line.starts_with('#'));

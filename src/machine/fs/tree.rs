@@ -1,9 +1,11 @@
 //! A copy-on-write tree of directories and files.
 
+use std::ops::Deref;
 use std::sync::Arc;
 
 use super::errno::Errno;
 use crate::image::Executable;
+use crate::lazy::Lazy;
 use podlab_engine::{SimTime, VecMap};
 
 /// Owner, permissions and time of a file or folder.
@@ -62,8 +64,43 @@ pub enum Content {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Directory {
-    entries: Arc<VecMap<Arc<str>, Node>>,
+    entries: Entries,
     pub meta: Meta,
+}
+
+#[derive(Clone, Debug)]
+enum Entries {
+    Stored(Arc<VecMap<Arc<str>, Node>>),
+    Lazy(Lazy<Entries>),
+}
+
+impl Entries {
+    fn make_mut(&mut self) -> &mut VecMap<Arc<str>, Node> {
+        match self {
+            Self::Stored(entries) => Arc::make_mut(entries),
+            Self::Lazy(_) => {
+                *self = Self::Stored(Arc::clone(self));
+                self.make_mut()
+            }
+        }
+    }
+}
+
+impl Deref for Entries {
+    type Target = Arc<VecMap<Arc<str>, Node>>;
+
+    fn deref(&self) -> &Self::Target {
+        match self {
+            Self::Stored(entries) => entries,
+            Self::Lazy(entries) => entries,
+        }
+    }
+}
+
+impl PartialEq for Entries {
+    fn eq(&self, other: &Self) -> bool {
+        **self == **other
+    }
 }
 
 impl File {
@@ -104,7 +141,7 @@ impl File {
 
 impl Default for Directory {
     fn default() -> Self {
-        Self { entries: Arc::default(), meta: Meta::root(0o755) }
+        Self { entries: Entries::Stored(Arc::default()), meta: Meta::root(0o755) }
     }
 }
 
@@ -112,7 +149,17 @@ impl Directory {
     /// An empty folder with these permission bits.
     #[must_use]
     pub fn with_mode(mode: u16) -> Self {
-        Self { entries: Arc::default(), meta: Meta::root(mode) }
+        Self { entries: Entries::Stored(Arc::default()), meta: Meta::root(mode) }
+    }
+
+    /// A folder with the entries of the one that `make` returns, which is called when they are first needed.
+    #[must_use]
+    pub fn lazy(mode: u16, make: impl FnOnce() -> Self + Send + 'static) -> Self {
+        Self { entries: Entries::Lazy(Lazy::new(|| make().entries)), meta: Meta::root(mode) }
+    }
+
+    pub(super) fn is_lazy(&self) -> bool {
+        matches!(self.entries, Entries::Lazy(_))
     }
 
     /// A folder made of files: path and text.
@@ -171,7 +218,7 @@ impl Directory {
     /// Like [`Self::get`]; copies shared directories along the path.
     pub fn get_mut<S: AsRef<str>>(&mut self, parts: &[S]) -> Option<&mut Node> {
         let (first, rest) = parts.split_first()?;
-        let node = Arc::make_mut(&mut self.entries).get_mut(first.as_ref())?;
+        let node = self.entries.make_mut().get_mut(first.as_ref())?;
         match node {
             _ if rest.is_empty() => Some(node),
             Node::Directory(next) => next.get_mut(rest),
@@ -185,7 +232,7 @@ impl Directory {
     /// [`Errno::NotDirectory`] when something on the way is no folder.
     pub fn put<S: AsRef<str>>(&mut self, parts: &[S], node: Node) -> Result<Option<Node>, Errno> {
         let Some((first, rest)) = parts.split_first() else { return Err(Errno::IsDirectory) };
-        let entries = Arc::make_mut(&mut self.entries);
+        let entries = self.entries.make_mut();
         if rest.is_empty() {
             return Ok(entries.insert(first.as_ref().into(), node));
         }
@@ -198,7 +245,7 @@ impl Directory {
 
     pub fn remove<S: AsRef<str>>(&mut self, parts: &[S]) -> Option<Node> {
         let (first, rest) = parts.split_first()?;
-        let entries = Arc::make_mut(&mut self.entries);
+        let entries = self.entries.make_mut();
         if rest.is_empty() {
             return entries.remove(first.as_ref());
         }
@@ -211,7 +258,7 @@ impl Directory {
     /// Applies `change` to this directory and everything below it; its second argument is true for directories.
     pub fn update_meta_recursively(&mut self, change: &mut impl FnMut(&mut Meta, bool)) {
         change(&mut self.meta, true);
-        for node in Arc::make_mut(&mut self.entries).values_mut() {
+        for node in self.entries.make_mut().values_mut() {
             match node {
                 Node::File(file) => change(&mut file.meta, false),
                 Node::Directory(directory) => directory.update_meta_recursively(change),
@@ -243,6 +290,18 @@ impl Directory {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_lazy_directory_is_made_when_read_and_copied_when_written() {
+        let unread = Directory::lazy(0o700, || unreachable!());
+        assert_eq!(unread.meta.mode, 0o700);
+        let make = || Directory::from_files([("/motd", &b"hello"[..])], 0o644);
+        let original = Directory::lazy(0o755, make);
+        let mut copy = original.clone();
+        assert!(copy.is_same_as(&original));
+        assert!(copy.remove(&["motd"]).is_some() && copy.is_empty());
+        assert_eq!(original, make());
+    }
 
     #[test]
     fn a_clone_keeps_what_it_had() {

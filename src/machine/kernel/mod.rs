@@ -68,7 +68,7 @@ impl Kernel<'_> {
             mounts: &container.config.mounts,
             read_only_root: container.config.read_only_root,
             image_volumes: &container.image.spec.volumes,
-            pod_files: &mut self.sandbox.pod_files,
+            pod_files: self.sandbox.pod_files.as_mut()?,
             volumes: &mut self.shared.volumes,
             host: &mut self.shared.host,
             disk: &mut self.shared.disk,

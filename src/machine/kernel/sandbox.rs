@@ -50,7 +50,7 @@ pub struct Sandbox {
     /// Commands run by exec.
     pub execs: VecMap<ExecId, Session>,
     /// `/dev/shm`, `/etc/hosts`, `/etc/hostname` and `/etc/resolv.conf`, generated lazily.
-    pub pod_files: Directory,
+    pub pod_files: Option<Directory>,
 }
 
 impl Sandbox {
@@ -76,7 +76,7 @@ impl Sandbox {
             connections: VecMap::new(),
             pending_requests: VecMap::new(),
             execs: VecMap::new(),
-            pod_files: Directory::default(),
+            pod_files: None,
         }
     }
 
@@ -99,61 +99,67 @@ impl Sandbox {
         self.processes.values().find(|process| process.namespace == namespace && process.pid == pid)
     }
 
-    /// Makes the files that the kubelet and the runtime give to every container of a Pod.
-    pub fn fill_pod_files(&mut self) {
-        if !self.pod_files.is_empty() {
-            return;
-        }
-        let files = [
-            ("hosts", self.hosts()),
-            ("hostname", format!("{}\n", self.config.hostname)),
-            ("resolv.conf", self.resolv_conf()),
-        ];
-        self.pod_files.put(&["dev", "shm"], Node::Directory(Directory::with_mode(0o1777))).unwrap_or_default();
-        for (name, text) in files {
-            self.pod_files.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
-        }
+    /// The files that the kubelet and the runtime give to every container of a Pod. Later changes of the host name do not reach them.
+    pub fn fill_pod_files(&mut self) -> &Directory {
+        self.pod_files.get_or_insert_with(|| {
+            let config = Arc::clone(&self.config);
+            Directory::lazy(0o755, move || pod_files(&config))
+        })
     }
+}
 
-    /// `/etc/hosts` as `ensureHostsFile` in `pkg/kubelet/kubelet_pods.go` writes it.
-    fn hosts(&self) -> String {
-        if self.config.host_network {
-            let ip = self.config.ip.map(|ip| format!("{ip}\t{}\n", self.config.hostname)).unwrap_or_default();
-            return format!(
-                "# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n{ip}{}",
-                self.aliases()
-            );
-        }
-        let mut text = String::from(
-            "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n",
+fn pod_files(config: &SandboxConfig) -> Directory {
+    let files = [
+        ("hosts", hosts(config)),
+        ("hostname", format!("{}\n", config.hostname)),
+        ("resolv.conf", resolv_conf(config)),
+    ];
+    let mut root = Directory::default();
+    root.put(&["dev", "shm"], Node::Directory(Directory::with_mode(0o1777))).unwrap_or_default();
+    for (name, text) in files {
+        root.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
+    }
+    root
+}
+
+/// `/etc/hosts` as `ensureHostsFile` in `pkg/kubelet/kubelet_pods.go` writes it.
+fn hosts(config: &SandboxConfig) -> String {
+    if config.host_network {
+        let ip = config.ip.map(|ip| format!("{ip}\t{}\n", config.hostname)).unwrap_or_default();
+        return format!(
+            "# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n{ip}{}",
+            aliases(config)
         );
-        if let Some(ip) = self.config.ip {
-            let (host, domain) = (&self.config.hostname, &self.config.domain);
-            let full = if domain.is_empty() { String::new() } else { format!("{host}.{domain}\t") };
-            text += &format!("{ip}\t{full}{host}\n");
-        }
-        text + &self.aliases()
     }
+    let mut text = String::from(
+        "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n",
+    );
+    if let Some(ip) = config.ip {
+        let (host, domain) = (&config.hostname, &config.domain);
+        let full = if domain.is_empty() { String::new() } else { format!("{host}.{domain}\t") };
+        text += &format!("{ip}\t{full}{host}\n");
+    }
+    text + &aliases(config)
+}
 
-    fn aliases(&self) -> String {
-        let aliases = self.config.host_aliases.iter();
-        let lines: String = aliases.map(|(ip, names)| format!("{ip}\t{}\n", names.join("\t"))).collect();
-        if lines.is_empty() { lines } else { format!("\n# Entries added by HostAliases.\n{lines}") }
-    }
+fn aliases(config: &SandboxConfig) -> String {
+    let aliases = config.host_aliases.iter();
+    let lines: String = aliases.map(|(ip, names)| format!("{ip}\t{}\n", names.join("\t"))).collect();
+    if lines.is_empty() { lines } else { format!("\n# Entries added by HostAliases.\n{lines}") }
+}
 
-    fn resolv_conf(&self) -> String {
-        let dns = &self.config.dns;
-        let mut text = String::new();
-        if !dns.searches.is_empty() {
-            text += &format!("search {}\n", dns.searches.join(" "));
-        }
-        for server in &dns.nameservers {
-            text += &format!("nameserver {server}\n");
-        }
-        if !dns.options.is_empty() {
-            // Writing to a String cannot fail.
-            writeln!(text, "options {}", dns.options.join(" ")).unwrap_or_default();
-        }
-        text
+fn resolv_conf(config: &SandboxConfig) -> String {
+    let dns = &config.dns;
+    let mut text = String::new();
+    if !dns.searches.is_empty() {
+        text += &format!("search {}\n", dns.searches.join(" "));
     }
+    for server in &dns.nameservers {
+        text += &format!("nameserver {server}\n");
+    }
+    if !dns.options.is_empty() {
+        // Writing to a String cannot fail.
+        writeln!(text, "options {}", dns.options.join(" ")).unwrap_or_default();
+    }
+    text
 }

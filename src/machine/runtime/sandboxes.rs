@@ -67,7 +67,7 @@ impl Machine {
             let sandbox = Arc::make_mut(sandbox);
             Arc::make_mut(&mut sandbox.config).ip = Some(ip);
             // Regenerate /etc/hosts, which contains the address.
-            sandbox.pod_files = Default::default();
+            sandbox.pod_files = None;
         }
     }
 
