@@ -53,7 +53,7 @@ impl VolumePlugins for VolumeBackend {
             let handle = empty_dir::handle(request);
             let in_memory = volume.secret.is_some() || volume.projected.is_some();
             let options = VolumeOptions { size_limit: None, in_memory };
-            let mut contents = atomic_writer::directory(&payload, request.now);
+            let mut contents = atomic_writer::directory(payload, request.now);
             fs_group::apply(request, &mut contents, true);
             machine.attach_volume(handle.clone(), contents, options);
             let source = podlab_machine::MountSource::Volume(handle.clone());
@@ -105,7 +105,7 @@ impl VolumePlugins for VolumeBackend {
         // If the source object was deleted, keep the files, as the kubelet does.
         if let Ok(payload) = payload::build(request, objects, &mut self.contents, &self.signing_key) {
             let handle = empty_dir::handle(request);
-            let mut fresh = atomic_writer::directory(&payload, request.now);
+            let mut fresh = atomic_writer::directory(payload, request.now);
             fs_group::apply(request, &mut fresh, true);
             let is_same =
                 machine.volume(&handle).is_some_and(|volume| atomic_writer::is_same(&volume.directory, &fresh));

@@ -28,7 +28,7 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
         let VolumeCleanup::Pod(handle) = &worker.volumes.mounted.get(volume.name.as_str())?.cleanup else {
             return None;
         };
-        let used = machine.volume(handle).filter(|it| !it.options.in_memory).map_or(0, |volume| volume.used);
+        let used = machine.volume(handle).filter(|it| !it.options.in_memory).map_or(0, |volume| volume.used());
         let most = Quantity::parse(&limit.0).map_or(i64::MAX, Quantity::value);
         let is_over = i64::try_from(used).unwrap_or(i64::MAX) > most;
         is_over.then(|| format!("Usage of EmptyDir volume \"{}\" exceeds the limit \"{}\". ", volume.name, limit.0))

@@ -48,7 +48,7 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
 pub fn disk_of(worker: &PodWorker, machine: &Machine) -> u64 {
     let containers: u64 =
         worker.slots.iter().filter_map(|slot| slot.current).map(|id| machine.container_usage(id).disk_bytes).sum();
-    containers + local_volumes(worker, machine).map(|volume| volume.used).sum::<u64>()
+    containers + local_volumes(worker, machine).map(|volume| volume.used()).sum::<u64>()
 }
 
 fn inodes_of(worker: &PodWorker, machine: &Machine) -> u64 {

@@ -146,7 +146,7 @@ impl View<'_> {
         match tree {
             Tree::Volume(handle) => {
                 let Some(volume) = self.volumes.get_mut(handle) else { return Err(Errno::NotFound) };
-                adjust(&mut volume.used);
+                adjust(volume.used_mut());
                 if volume.is_node_local && !volume.options.in_memory {
                     adjust(&mut self.disk.used);
                 }

@@ -44,10 +44,10 @@ pub(crate) fn mount_table(host: HostPid, kernel: &Kernel<'_>) -> Vec<MountEntry>
         match volume {
             Some(volume) if volume.options.in_memory => {
                 let space = volume.options.size_limit.unwrap_or(kernel.shared.memory_capacity);
-                row("tmpfs", &mount.path, "tmpfs", options, Some((space, volume.used)))
+                row("tmpfs", &mount.path, "tmpfs", options, Some((space, volume.used())))
             }
             Some(volume) if !volume.is_node_local && volume.options.size_limit.is_some() => {
-                let space = volume.options.size_limit.map(|limit| (limit, volume.used));
+                let space = volume.options.size_limit.map(|limit| (limit, volume.used()));
                 row("/dev/sdb", &mount.path, "ext4", options, space)
             }
             _ => row("/dev/sda1", &mount.path, "ext4", options, disk),

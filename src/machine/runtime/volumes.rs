@@ -34,7 +34,7 @@ impl Machine {
         let volume = self.shared.volumes.remove(handle)?;
         if volume.is_node_local && !volume.options.in_memory {
             let disk = &mut self.shared.disk;
-            disk.used = disk.used.saturating_sub(volume.used);
+            disk.used = disk.used.saturating_sub(volume.used());
             disk.inodes_used = disk.inodes_used.saturating_sub(volume.directory.inode_count());
         }
         Some(volume.directory)
@@ -48,8 +48,7 @@ impl Machine {
     /// Replaces the contents of a volume, as the kubelet does when a ConfigMap changed.
     pub fn update_volume(&mut self, handle: &VolumeHandle, contents: Directory) {
         if let Some(volume) = self.shared.volumes.get_mut(handle) {
-            volume.used = contents.size();
-            volume.directory = contents;
+            *volume = Volume::new(contents, volume.options.clone(), volume.is_node_local);
         }
     }
 

@@ -5,12 +5,21 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, VecMap};
 use podlab_machine::fs::{Content, Directory, File, Meta, Node};
 use podlab_model::time;
 
-/// Bytes and permission bits by path. Identical contents are shared between Pods.
-pub type Payload = BTreeMap<String, (Arc<Vec<u8>>, u16)>;
+use super::service_account_token::Token;
+
+/// Contents and permission bits by path.
+pub type Payload = VecMap<Box<str>, (FileData, u16)>;
+
+#[derive(Clone, Debug)]
+pub enum FileData {
+    /// Identical contents are shared between Pods.
+    Bytes(Arc<Vec<u8>>),
+    Token(Box<Token>),
+}
 
 /// Shorter contents are not worth deduplicating.
 const SHARED_FROM_BYTES: usize = 256;
@@ -45,18 +54,26 @@ const DATA_LINK: &str = "..data";
 
 /// The folder of a volume with this payload, written at `now`.
 #[must_use]
-pub fn directory(payload: &Payload, now: SimTime) -> Directory {
+pub fn directory(payload: Payload, now: SimTime) -> Directory {
+    Directory::lazy(0o777, move || write(payload, now))
+}
+
+fn write(payload: Payload, now: SimTime) -> Directory {
     let mut version = Directory::default();
-    for (path, (bytes, mode)) in payload {
-        let meta = Meta { modified: now, ..Meta::root(*mode) };
-        let file = File { content: Content::Bytes(Arc::clone(bytes), 0), meta };
+    for (path, (data, mode)) in payload {
+        let bytes = match data {
+            FileData::Bytes(bytes) => bytes,
+            FileData::Token(token) => Arc::new(token.sign().into_bytes()),
+        };
+        let meta = Meta { modified: now, ..Meta::root(mode) };
+        let file = File { content: Content::Bytes(bytes, 0), meta };
         let parts: Vec<&str> = path.split('/').filter(|copy_sub_path| !copy_sub_path.is_empty()).collect();
         // A path below another file cannot be made; the API refuses such volumes.
         version.put(&parts, Node::File(file)).unwrap_or_default();
     }
     let stamp = time::timestamp(now).strftime("..%Y_%m_%d_%H_%M_%S").to_string();
     let stamp = format!("{stamp}.{:010}", now.as_micros() % 1_000_000 * 1_000);
-    let mut root = Directory::with_mode(0o777);
+    let mut root = Directory::default();
     let mut put = |name: &str, node| {
         root.put(&[name], node).unwrap_or_default();
     };
@@ -115,14 +132,14 @@ mod tests {
     #[test]
     fn all_files_resolve_through_the_data_link() {
         let payload = Payload::from([
-            ("app.conf".to_owned(), (b"a=1".to_vec().into(), 0o644)),
-            ("x/y".into(), (b"2".to_vec().into(), 0o400)),
+            ("app.conf".into(), (FileData::Bytes(b"a=1".to_vec().into()), 0o644)),
+            ("x/y".into(), (FileData::Bytes(b"2".to_vec().into()), 0o400)),
         ]);
-        let volume = directory(&payload, SimTime::from_secs(1));
+        let volume = directory(payload.clone(), SimTime::from_secs(1));
         let names: Vec<&str> = volume.iter().map(|(name, _)| &**name).collect();
         assert_eq!(names, ["..2026_01_05_08_00_01.0000000000", "..data", "app.conf", "x"]);
         assert_eq!(volume.entry("app.conf"), Some(&Node::Link("..data/app.conf".into())));
-        assert!(is_same(&volume, &directory(&payload, SimTime::from_secs(9))));
-        assert!(!is_same(&volume, &directory(&Payload::new(), SimTime::from_secs(9))));
+        assert!(is_same(&volume, &directory(payload, SimTime::from_secs(9))));
+        assert!(!is_same(&volume, &directory(Payload::new(), SimTime::from_secs(9))));
     }
 }

@@ -4,15 +4,14 @@
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
-use std::sync::Arc;
 
 use podlab_machine::{Lookup, VolumeError, VolumeObjects, VolumeRequest};
 use podlab_model::core::{ConfigMap, DownwardAPIVolumeFile, KeyToPath, Secret, Volume, VolumeProjection};
 use podlab_model::jwt::Key;
 use podlab_model::{Kind, Meta, downward};
 
-use super::atomic_writer::{ContentCache, Payload};
-use super::service_account_token;
+use super::atomic_writer::{ContentCache, FileData, Payload};
+use super::service_account_token::Token;
 
 const DEFAULT_MODE: i32 = 0o644;
 
@@ -81,7 +80,7 @@ struct PayloadBuilder<'a> {
 
 impl PayloadBuilder<'_> {
     fn insert(&mut self, path: &str, bytes: &[u8], mode: u16) {
-        self.payload.insert(path.to_owned(), (self.contents.intern(bytes), mode));
+        self.payload.insert(path.into(), (FileData::Bytes(self.contents.intern(bytes)), mode));
     }
 }
 
@@ -112,9 +111,8 @@ fn project(
         downward_api(source.items.as_deref().unwrap_or_default(), mode, request, payload)?;
     }
     if let Some(source) = &source.service_account_token {
-        let token = service_account_token::issue(request, source, payload.signing_key);
-        // Tokens are unique, so skip the content cache.
-        payload.payload.insert(source.path.clone(), (Arc::new(token.into_bytes()), mode_bits(mode)));
+        let token = FileData::Token(Box::new(Token::new(request, source, payload.signing_key)));
+        payload.payload.insert(source.path.as_str().into(), (token, mode_bits(mode)));
     }
     if source.cluster_trust_bundle.is_some() || source.pod_certificate.is_some() {
         let message = "projections of trust bundles and Pod certificates are not modelled; the Pod waits for them";
@@ -199,8 +197,6 @@ fn downward_api(
 ) -> Result<(), PayloadError> {
     // The API rejects volumes that reference IP address fields.
     let no_addresses = (None, IpAddr::from(Ipv4Addr::UNSPECIFIED));
-    let allocatable = request.node.and_then(|node| node.status.as_ref()?.allocatable.clone()).unwrap_or_default();
-    let allocatable = allocatable.into_iter().map(|(name, quantity)| (name, quantity.0)).collect();
     for item in items {
         let text = if let Some(field) = &item.field_ref {
             downward::field(request.pod, &field.field_path, no_addresses)
@@ -208,6 +204,12 @@ fn downward_api(
             let name = resource.container_name.as_deref().unwrap_or_default();
             match downward::container(request.pod, name) {
                 Some(container) => {
+                    let allocatable = request.node.and_then(|node| node.status.as_ref()?.allocatable.as_ref());
+                    let allocatable = allocatable
+                        .into_iter()
+                        .flatten()
+                        .map(|(name, amount)| (name.clone(), amount.0.clone()))
+                        .collect();
                     downward::resource(container, &resource.resource, resource.divisor.as_ref(), &allocatable)
                 }
                 None => Err(format!("container {name} not found")),

@@ -3,18 +3,20 @@
 //! **Simplified:** it is signed on the node instead of by a TokenRequest, lacks the UID of its account, and is renewed only when
 //! its volume is refreshed for another reason.
 
+use std::sync::Arc;
+
 use serde::Serialize;
 
 use podlab_engine::Seed;
 use podlab_machine::VolumeRequest;
-use podlab_model::core::ServiceAccountTokenProjection;
+use podlab_model::core::{PodSpec, ServiceAccountTokenProjection};
 use podlab_model::jwt::{AUTOMOUNT_TTL_SECONDS, EXTENDED_TTL_SECONDS, Key};
 use podlab_model::{Meta, time};
 
 /// The issuer and default audience. Source: kubeadm's `--service-account-issuer`.
 const ISSUER: &str = "https://kubernetes.default.svc.cluster.local";
 
-/// JWT claims. A struct rather than a JSON tree, for speed: every Pod gets a token.
+/// JWT claims.
 #[derive(Serialize)]
 struct Claims<'a> {
     aud: [&'a str; 1],
@@ -46,30 +48,71 @@ struct ObjectRef<'a> {
     uid: Option<&'a str>,
 }
 
-#[must_use]
-pub fn issue(request: &VolumeRequest<'_>, source: &ServiceAccountTokenProjection, key: &Key) -> String {
-    let meta = &request.pod.metadata;
-    let namespace = meta.namespace();
-    let account = request.pod.spec.service_account_name.as_deref().filter(|name| !name.is_empty()).unwrap_or("default");
-    let issued = time::timestamp(request.now).as_second();
-    let audience = source.audience.as_deref().filter(|audience| !audience.is_empty()).unwrap_or(ISSUER);
-    let expires = issued + source.expiration_seconds.unwrap_or(AUTOMOUNT_TTL_SECONDS);
-    let is_extended = source.expiration_seconds == Some(AUTOMOUNT_TTL_SECONDS) && audience == ISSUER;
-    let claims = Claims {
-        aud: [audience],
-        exp: if is_extended { issued + EXTENDED_TTL_SECONDS } else { expires },
-        iat: issued,
-        iss: ISSUER,
-        jti: Seed(issued.unsigned_abs()).stream(&format!("{} {}", meta.uid(), source.path)).uuid(),
-        kubernetes: KubernetesClaims {
-            namespace,
-            node: request.node.map(|node| ObjectRef { name: node.metadata.name(), uid: Some(node.metadata.uid()) }),
-            pod: ObjectRef { name: meta.name(), uid: Some(meta.uid()) },
-            serviceaccount: ObjectRef { name: account, uid: None },
-            warnafter: is_extended.then_some(expires),
-        },
-        nbf: issued,
-        sub: format!("system:serviceaccount:{namespace}:{account}"),
-    };
-    key.sign(&claims)
+/// A token that is not signed yet: every Pod gets one, and few read it.
+#[derive(Clone, Debug)]
+pub struct Token {
+    key: Key,
+    source: ServiceAccountTokenProjection,
+    /// In Unix seconds.
+    issued: i64,
+    namespace: Box<str>,
+    spec: Arc<PodSpec>,
+    pod: BoundObject,
+    node: Option<BoundObject>,
+}
+
+#[derive(Clone, Debug)]
+struct BoundObject {
+    name: Box<str>,
+    uid: Box<str>,
+}
+
+impl BoundObject {
+    fn new(meta: &impl Meta) -> Self {
+        Self { name: meta.name().into(), uid: meta.uid().into() }
+    }
+
+    fn claim(&self) -> ObjectRef<'_> {
+        ObjectRef { name: &self.name, uid: Some(&self.uid) }
+    }
+}
+
+impl Token {
+    #[must_use]
+    pub fn new(request: &VolumeRequest<'_>, source: &ServiceAccountTokenProjection, key: &Key) -> Self {
+        Self {
+            key: key.clone(),
+            source: source.clone(),
+            issued: time::timestamp(request.now).as_second(),
+            namespace: request.pod.metadata.namespace().into(),
+            spec: Arc::clone(&request.pod.spec),
+            pod: BoundObject::new(&request.pod.metadata),
+            node: request.node.map(|node| BoundObject::new(&node.metadata)),
+        }
+    }
+
+    #[must_use]
+    pub fn sign(&self) -> String {
+        let (source, issued, namespace) = (&self.source, self.issued, &*self.namespace);
+        let account = self.spec.service_account_name.as_deref().filter(|name| !name.is_empty()).unwrap_or("default");
+        let audience = source.audience.as_deref().filter(|audience| !audience.is_empty()).unwrap_or(ISSUER);
+        let expires = issued + source.expiration_seconds.unwrap_or(AUTOMOUNT_TTL_SECONDS);
+        let is_extended = source.expiration_seconds == Some(AUTOMOUNT_TTL_SECONDS) && audience == ISSUER;
+        self.key.sign(&Claims {
+            aud: [audience],
+            exp: if is_extended { issued + EXTENDED_TTL_SECONDS } else { expires },
+            iat: issued,
+            iss: ISSUER,
+            jti: Seed(issued.unsigned_abs()).stream(&format!("{} {}", self.pod.uid, source.path)).uuid(),
+            kubernetes: KubernetesClaims {
+                namespace,
+                node: self.node.as_ref().map(BoundObject::claim),
+                pod: self.pod.claim(),
+                serviceaccount: ObjectRef { name: account, uid: None },
+                warnafter: is_extended.then_some(expires),
+            },
+            nbf: issued,
+            sub: format!("system:serviceaccount:{namespace}:{account}"),
+        })
+    }
 }
