@@ -89,7 +89,8 @@ impl PodWorker {
             target: self.target_of(&self.slots[slot]),
             termination_message_path: spec.termination_message_path.clone(),
             stand_in: image.filter(|image| image.is_stand_in).map(|_| Box::new(stand_in::expectations(&pod, spec))),
-            env,
+            env: env.own,
+            service_env: env.services,
         })
     }
 

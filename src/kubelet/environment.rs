@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use podlab_machine::Lookup;
+use podlab_machine::{Lookup, ServiceVariables};
 use podlab_model::core::{ConfigMap, Container, EnvVar, EnvVarSource, Secret};
 use podlab_model::{Kind, Meta, downward};
 
@@ -13,8 +13,27 @@ use super::container_config::ConfigError;
 use super::pod_worker::PodWorker;
 use super::shared::Scope;
 
-/// Names and values. The last entry of a name wins.
-type Variables = Vec<(String, String)>;
+#[derive(Debug)]
+pub struct Variables {
+    /// Those of the spec, which take precedence.
+    pub own: Vec<(String, String)>,
+    pub services: ServiceVariables,
+}
+
+impl Variables {
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&str> {
+        let own = self.own.iter().find(|(known, _)| known == name).map(|(_, value)| value);
+        own.or_else(|| self.services.get(name)).map(String::as_str)
+    }
+
+    fn set(&mut self, name: String, value: String) {
+        match self.own.iter_mut().find(|(known, _)| *known == name) {
+            Some(known) => known.1 = value,
+            None => self.own.push((name, value)),
+        }
+    }
+}
 
 /// The environment of a container at this moment.
 ///
@@ -33,39 +52,28 @@ pub fn container_variables(
     let links = pod.spec.enable_service_links != Some(false);
     let shared = &mut *scope.shared;
     let services = shared.service_env.variables(&shared.services, pod.metadata.namespace(), links);
-    let mut result = Variables::new();
+    let mut result = Variables { own: Vec::new(), services };
     for source in spec.env_from.as_deref().unwrap_or_default() {
         let prefix = source.prefix.as_deref().unwrap_or_default();
         if let Some(reference) = &source.config_map_ref {
             let is_optional = reference.optional == Some(true);
             let Some(map) = config_map(worker, &reference.name, is_optional, scope)? else { continue };
             let data = map.data.iter().flatten();
-            data.for_each(|(key, value)| set(&mut result, format!("{prefix}{key}"), value.clone()));
+            data.for_each(|(key, value)| result.set(format!("{prefix}{key}"), value.clone()));
         }
         if let Some(reference) = &source.secret_ref {
             let is_optional = reference.optional == Some(true);
             let Some(secret) = secret(worker, &reference.name, is_optional, scope)? else { continue };
             for (key, value) in secret.data.iter().flatten() {
-                set(&mut result, format!("{prefix}{key}"), String::from_utf8_lossy(&value.0).into_owned());
+                result.set(format!("{prefix}{key}"), String::from_utf8_lossy(&value.0).into_owned());
             }
         }
     }
     for variable in spec.env.as_deref().unwrap_or_default() {
-        let Some(value) = value(worker, spec, variable, &result, &services, scope)? else { continue };
-        set(&mut result, variable.name.clone(), value);
+        let Some(value) = value(worker, spec, variable, &result, scope)? else { continue };
+        result.set(variable.name.clone(), value);
     }
-    // Variables of the spec take precedence over those of Services.
-    let mut all: Variables =
-        services.iter().filter(|(name, _)| !result.iter().any(|(known, _)| known == name)).cloned().collect();
-    all.append(&mut result);
-    Ok(all)
-}
-
-fn set(variables: &mut Variables, name: String, value: String) {
-    match variables.iter_mut().find(|(known, _)| *known == name) {
-        Some(known) => known.1 = value,
-        None => variables.push((name, value)),
-    }
+    Ok(result)
 }
 
 /// The value of one entry of `env`, or `None` if its optional source is missing.
@@ -74,13 +82,12 @@ fn value(
     spec: &Container,
     variable: &EnvVar,
     earlier: &Variables,
-    services: &Variables,
     scope: &mut Scope<'_, '_>,
 ) -> Result<Option<String>, ConfigError> {
     match &variable.value_from {
         None => {
             let text = variable.value.as_deref().unwrap_or_default();
-            Ok(Some(expand_with(text, |name| find(earlier, name).or_else(|| find(services, name)))))
+            Ok(Some(expand(text, earlier)))
         }
         Some(source) => from_source(worker, spec, source, scope),
     }
@@ -160,18 +167,9 @@ fn secret(
     }
 }
 
-fn find<'a>(variables: &'a Variables, name: &str) -> Option<&'a str> {
-    variables.iter().rev().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
-}
-
-/// Replaces every `$(NAME)` by its value.
+/// Replaces every `$(NAME)` by its value. An unknown one stays as it is. `$$` becomes `$`.
 #[must_use]
-pub fn expand(text: &str, variables: &[(String, String)]) -> String {
-    expand_with(text, |name| variables.iter().rev().find(|(known, _)| known == name).map(|(_, value)| value.as_str()))
-}
-
-/// An unknown `$(NAME)` stays as it is. `$$` becomes `$`.
-fn expand_with<'a>(text: &str, lookup: impl Fn(&str) -> Option<&'a str>) -> String {
+pub fn expand(text: &str, variables: &Variables) -> String {
     let mut result = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('$') {
@@ -181,7 +179,7 @@ fn expand_with<'a>(text: &str, lookup: impl Fn(&str) -> Option<&'a str>) -> Stri
             result.push('$');
             rest = after;
         } else if let Some((name, after)) = rest.strip_prefix('(').and_then(|inner| inner.split_once(')')) {
-            match lookup(name) {
+            match variables.get(name) {
                 Some(value) => result.push_str(value),
                 None => result.push_str(&format!("$({name})")),
             }
@@ -200,7 +198,8 @@ mod tests {
 
     #[test]
     fn references_are_expanded_unless_escaped_or_unknown() {
-        let variables = [("A".to_owned(), "1".to_owned()), ("B".into(), "$(A)".into())];
+        let own = vec![("A".to_owned(), "1".to_owned()), ("B".into(), "$(A)".into())];
+        let variables = Variables { own, services: ServiceVariables::default() };
         for (text, expanded) in [
             ("$(A)-$(B)", "1-$(A)"),
             ("$$(A)", "$(A)"),

@@ -10,7 +10,7 @@ use podlab_model::Meta;
 use podlab_model::core::{Container, VolumeMount};
 
 use super::container_config::ConfigError;
-use super::environment;
+use super::environment::{self, Variables};
 use super::pod_worker::PodWorker;
 use super::shared::Scope;
 
@@ -26,7 +26,7 @@ impl PodWorker {
         &mut self,
         spec: &Container,
         attempt: u32,
-        env: &[(String, String)],
+        env: &Variables,
         scope: &mut Scope<'_, '_>,
     ) -> Result<Vec<Mount>, ConfigError> {
         let mounts = spec.volume_mounts.as_deref().unwrap_or_default().iter().enumerate();
@@ -42,7 +42,7 @@ impl PodWorker {
         spec: &Container,
         (attempt, index): (u32, usize),
         mount: &VolumeMount,
-        env: &[(String, String)],
+        env: &Variables,
         scope: &mut Scope<'_, '_>,
     ) -> Result<Mount, ConfigError> {
         let Some(mounted) = self.volumes.mounted.get(mount.name.as_str()).cloned() else {
@@ -89,11 +89,10 @@ impl PodWorker {
 }
 
 /// The API server can check only the expression, not the path that comes of it.
-fn expand_sub_path(expression: &str, env: &[(String, String)]) -> Result<String, String> {
+fn expand_sub_path(expression: &str, env: &Variables) -> Result<String, String> {
     let unescaped = expression.split("$$").flat_map(|part| part.split("$(").skip(1));
     let names = unescaped.filter_map(|rest| Some(rest.split_once(')')?.0));
-    let is_missing =
-        |name: &&str| env.iter().rfind(|(known, _)| known == name).is_none_or(|(_, value)| value.is_empty());
+    let is_missing = |name: &&str| env.get(name).is_none_or(str::is_empty);
     let missing: BTreeSet<&str> = names.filter(is_missing).collect();
     if !missing.is_empty() {
         return Err(format!("missing value for {}", Vec::from_iter(missing).join(", ")));

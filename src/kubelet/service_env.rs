@@ -5,43 +5,45 @@
 use std::sync::Arc;
 
 use podlab_client::{Informer, Store};
+use podlab_engine::VecMap;
+use podlab_machine::ServiceVariables;
 use podlab_model::core::Service;
-use podlab_model::{Meta, Resource};
+use podlab_model::{Meta, Object};
 
-/// The variables of the last container. They are reused for the same namespace until a Service changes.
+/// The variables of earlier containers. They are reused until a Service changes.
 #[derive(Clone, Debug, Default)]
 pub struct ServiceEnvCache {
-    /// The revision of the Services, the namespace, and `enableServiceLinks`.
-    key: Option<(u64, String, bool)>,
-    variables: Arc<Vec<(String, String)>>,
+    /// The revision of the Services.
+    revision: u64,
+    /// By namespace and `enableServiceLinks`.
+    variables: VecMap<(Arc<str>, bool), ServiceVariables>,
 }
 
 impl ServiceEnvCache {
-    /// As [`service_variables`], but cached.
-    pub fn variables(&mut self, services: &Informer, namespace: &str, links: bool) -> Arc<Vec<(String, String)>> {
-        let is_same_key = |(revision, last, linked): &(u64, String, bool)| {
-            (*revision, last.as_str(), *linked) == (services.revision(), namespace, links)
-        };
-        if !self.key.as_ref().is_some_and(is_same_key) {
-            self.key = Some((services.revision(), namespace.to_owned(), links));
-            self.variables = Arc::new(service_variables(services.store(), namespace, links));
+    pub fn variables(&mut self, services: &Informer, namespace: &str, links: bool) -> ServiceVariables {
+        if self.revision != services.revision() {
+            self.revision = services.revision();
+            self.variables.clear();
         }
-        Arc::clone(&self.variables)
+        let make = || {
+            let linked = linked_services(services.store(), namespace, links);
+            ServiceVariables::new(move || service_variables(&linked))
+        };
+        self.variables.get_or_insert_with((namespace.into(), links), make).clone()
     }
 }
 
-/// Without `links` there are only the variables of the Service `kubernetes` in `default`.
-#[must_use]
-pub fn service_variables(services: &Store, namespace: &str, links: bool) -> Vec<(String, String)> {
-    let mut variables = Vec::new();
+/// Without `links` there is only the Service `kubernetes` in `default`.
+fn linked_services(services: &Store, namespace: &str, links: bool) -> Vec<Arc<Service>> {
     let api_service = services.get("default", "kubernetes");
     let has_own = links && services.get(namespace, "kubernetes").is_some();
     let own = services.in_namespace(namespace).filter(|_| links);
-    for object in own.chain(api_service.filter(|_| !has_own)) {
-        if let Some(service) = Service::of(object) {
-            add_service(service, &mut variables);
-        }
-    }
+    own.chain(api_service.filter(|_| !has_own)).filter_map(Object::get::<Service>).cloned().collect()
+}
+
+fn service_variables(services: &[Arc<Service>]) -> Vec<(String, String)> {
+    let mut variables = Vec::new();
+    services.iter().for_each(|service| add_service(service, &mut variables));
     variables
 }
 
@@ -83,7 +85,7 @@ fn url_host(ip: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use podlab_model::{Kind, Object};
+    use podlab_model::Kind;
     use serde_json::json;
 
     #[test]
@@ -96,8 +98,10 @@ mod tests {
         for value in [service, headless] {
             store.insert(Object::from_value(Kind::Service, value, &mut Vec::new()).unwrap());
         }
-        let shown: Vec<String> =
-            service_variables(&store, "shop", true).iter().map(|(name, value)| format!("{name}={value}")).collect();
+        let shown: Vec<String> = service_variables(&linked_services(&store, "shop", true))
+            .iter()
+            .map(|(name, value)| format!("{name}={value}"))
+            .collect();
         assert_eq!(
             shown,
             [
@@ -111,6 +115,6 @@ mod tests {
                 "MY_DB_PORT_5432_TCP_ADDR=10.96.0.7",
             ]
         );
-        assert!(service_variables(&store, "shop", false).is_empty());
+        assert!(linked_services(&store, "shop", false).is_empty());
     }
 }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::id::{ContainerId, SandboxId, VolumeHandle};
 use super::privileges::{Privileges, SecurityProfile};
+use super::service_variables::ServiceVariables;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
@@ -21,6 +22,8 @@ pub struct ContainerConfig {
     pub args: Vec<String>,
     /// Overrides the image's environment; for duplicate names the last wins.
     pub env: Vec<(String, String)>,
+    /// Overrides the image's environment, and is overridden by `env`.
+    pub service_env: ServiceVariables,
     /// Defaults to the image's working directory.
     pub working_dir: Option<String>,
     /// The numeric user; the image's own when `None`.

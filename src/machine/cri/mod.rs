@@ -12,6 +12,7 @@ pub mod id;
 pub mod image;
 pub mod privileges;
 pub mod sandbox;
+pub mod service_variables;
 pub mod signal_outcome;
 pub mod socket;
 
@@ -23,5 +24,6 @@ pub use id::*;
 pub use image::*;
 pub use privileges::*;
 pub use sandbox::*;
+pub use service_variables::ServiceVariables;
 pub use signal_outcome::*;
 pub use socket::*;

@@ -1,8 +1,8 @@
 //! The state of a container: its files, main process, log and signal records.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::environment::Variables;
 use super::exec::StdinSink;
 use super::process::HostPid;
 use crate::cri::{
@@ -24,7 +24,7 @@ const LINE_MAX: usize = 16 << 10;
 const LOG_BYTES_MAX: usize = 10 << 20;
 const SIGNAL_RECORDS_MAX: usize = 64;
 
-pub type Environment = Arc<BTreeMap<String, String>>;
+pub type Environment = Arc<Variables>;
 
 #[derive(Clone, Debug)]
 pub struct Container {

@@ -8,6 +8,7 @@ pub mod children;
 pub mod container;
 pub mod cpu;
 pub mod descriptor;
+pub mod environment;
 pub mod exec;
 pub mod exit;
 pub mod host_system;

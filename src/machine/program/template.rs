@@ -6,13 +6,14 @@ use std::sync::Arc;
 use crate::cri::HttpRequest;
 use crate::http::url_decode;
 use crate::kernel::Kernel;
+use crate::kernel::environment::Variables;
 use crate::kernel::process::HostPid;
 
 /// The variables available to a template.
 #[derive(Clone, Debug, Default)]
 pub struct Scope {
     argv: Arc<[String]>,
-    env: Arc<BTreeMap<String, String>>,
+    env: Arc<Variables>,
     hostname: Arc<str>,
     ip: String,
     request: BTreeMap<&'static str, String>,
@@ -34,7 +35,7 @@ impl Scope {
     }
 
     #[must_use]
-    pub fn from_environment(argv: &Arc<[String]>, env: &Arc<BTreeMap<String, String>>, hostname: &Arc<str>) -> Self {
+    pub fn from_environment(argv: &Arc<[String]>, env: &Arc<Variables>, hostname: &Arc<str>) -> Self {
         let (argv, env, hostname) = (Arc::clone(argv), Arc::clone(env), Arc::clone(hostname));
         Self { argv, env, hostname, ..Self::default() }
     }
@@ -138,7 +139,8 @@ mod tests {
     fn arguments_variables_and_defaults_are_filled_in() {
         let argv = ["http-echo", "-text=hello", "--listen", ":80", "extra"].map(String::from);
         let env = BTreeMap::from([("PORT".to_owned(), "8080".to_owned())]);
-        let scope = Scope { argv: argv.into(), env: env.into(), hostname: "web-1".into(), ..Scope::default() };
+        let scope =
+            Scope { argv: argv.into(), env: Variables::Own(env).into(), hostname: "web-1".into(), ..Scope::default() };
         assert_eq!(scope.expand("${arg:text} on ${arg:listen:-:5678}"), "hello on :80");
         assert_eq!(scope.expand("${env:PORT}/${env:NONE:-x} ${hostname}"), "8080/x web-1");
         assert_eq!(scope.expand("${env:PORT:+set}${env:NONE:+set}"), "set");

@@ -1,6 +1,5 @@
 //! Container calls: create, start, signal, status, exec, logs and remove.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Machine;
@@ -10,8 +9,8 @@ use crate::cri::{
 };
 use crate::fs::{File, Node, path};
 use crate::image::Image;
-use crate::image::catalogue::DEFAULT_PATH;
-use crate::kernel::container::{Container, Environment, Log};
+use crate::kernel::container::{Container, Log};
+use crate::kernel::environment::Variables;
 use crate::kernel::process::ProcessState;
 use crate::security::Confinement;
 use crate::signal::Signal;
@@ -63,7 +62,8 @@ impl Machine {
         let id = ContainerId(self.allocate_id());
         let holder = self.sandboxes.get_mut(&sandbox).ok_or_else(|| RuntimeError::NotFound(sandbox.to_string()))?;
         let holder = Arc::make_mut(holder);
-        let env = environment(&config, &image, &holder.config.hostname);
+        let config = Arc::new(config);
+        let env = Arc::new(Variables::of_container(Arc::clone(&config), Arc::clone(&image), &holder.config.hostname));
         let mut root = image.root.clone();
         if let Some(file) = config.termination_message_path.as_deref().filter(|file| *file != "/dev/termination-log") {
             // The kubelet mounts a file there that every user may write.
@@ -76,7 +76,7 @@ impl Machine {
             root,
             argv: argv.into(),
             env,
-            config: Arc::new(config),
+            config,
             image,
             confinement,
             layer_bytes: 0,
@@ -262,13 +262,4 @@ fn command_line(config: &ContainerConfig, image: &Image) -> Vec<String> {
         (true, false) => [spec.entrypoint.as_slice(), &config.args].concat(),
         (true, true) => [spec.entrypoint.as_slice(), &spec.cmd].concat(),
     }
-}
-
-fn environment(config: &ContainerConfig, image: &Image, hostname: &str) -> Environment {
-    let mut env = BTreeMap::from([("PATH".to_owned(), DEFAULT_PATH.to_owned()), ("HOSTNAME".into(), hostname.into())]);
-    env.extend(image.spec.env.clone());
-    env.extend(config.env.iter().cloned());
-    let home = if config.user.unwrap_or(image.user) == 0 { "/root" } else { "/" };
-    env.entry("HOME".into()).or_insert_with(|| home.into());
-    Arc::new(env)
 }

@@ -63,8 +63,8 @@ impl Kernel<'_> {
                 container.root.put(&parts, folder).map(drop).unwrap_or_default();
             }
         }
-        let search = env.get("PATH").cloned();
-        let found = self.find_command(id, user, &cwd, search.as_deref(), &argv);
+        let search = env.get("PATH").map(String::as_str);
+        let found = self.find_command(id, user, &cwd, search, &argv);
         let command = match self.stand_in_command(id, found.is_ok(), cause).map_or(found, Ok) {
             Ok(command) if is_wrong_arch => exec_format_error_command(command.argv),
             Err(Errno::ExecFormat) => exec_format_error_command(argv),
@@ -204,10 +204,10 @@ impl Kernel<'_> {
             return self.emit(cause, MachineEventKind::ExecFailed { exec, error });
         };
         let (env, user, cwd) = (Arc::clone(&container.env), container.user(), working_dir(container));
-        let search = env.get("PATH").cloned();
+        let search = env.get("PATH").map(String::as_str);
         let is_expected = container.config.stand_in.as_ref().is_some_and(|it| it.commands.contains(&config.argv));
         let config = if is_expected { ExecConfig { argv: vec!["/bin/true".into()], ..config } } else { config };
-        let command = match self.find_command(id, user, &cwd, search.as_deref(), &config.argv) {
+        let command = match self.find_command(id, user, &cwd, search, &config.argv) {
             Ok(command) => command,
             Err(Errno::ExecFormat) => exec_format_error_command(config.argv.as_slice().into()),
             Err(error) => {

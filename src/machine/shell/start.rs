@@ -11,6 +11,7 @@ use super::state::{Options, State, Variable};
 use crate::fs::path;
 use crate::image::Dialect;
 use crate::kernel::Kernel;
+use crate::kernel::environment::Variables;
 use crate::kernel::process::HostPid;
 use podlab_engine::SimTime;
 
@@ -64,13 +65,13 @@ fn parse_args(arguments: &[String], dialect: Dialect) -> Invocation {
 impl Shell {
     /// A shell with this command line; its first step reads the script.
     #[must_use]
-    pub fn new(dialect: Dialect, argv: &[String], env: &BTreeMap<String, String>, pid: u32, now: SimTime) -> Self {
+    pub fn new(dialect: Dialect, argv: &[String], env: &Variables, pid: u32, now: SimTime) -> Self {
         let invocation = parse_args(&argv[1..], dialect);
         let called = argv.first().map_or("sh", String::as_str).to_owned();
         let exported =
             |value: &String| Variable { value: Some(value.as_str().into()), is_exported: true, ..Variable::default() };
         let mut variables: BTreeMap<String, Variable> =
-            env.iter().map(|(name, value)| (name.clone(), exported(value))).collect();
+            env.iter().map(|(name, value)| (name.to_owned(), exported(value))).collect();
         let unexported = |value: &str| Variable { value: Some(value.into()), ..Variable::default() };
         variables.insert("IFS".into(), unexported(" \t\n"));
         variables.insert("OPTIND".into(), unexported("1"));

@@ -8,6 +8,7 @@ use super::ast::Function;
 use super::positional::Positional;
 use crate::image::Dialect;
 use crate::kernel::container::Environment;
+use crate::kernel::environment;
 use crate::kernel::process::HostPid;
 use crate::signal::Signal;
 use podlab_engine::SimTime;
@@ -337,7 +338,10 @@ impl State {
     pub fn environment(&mut self) -> Environment {
         let exported = self.variables.iter().filter(|(_, variable)| variable.is_exported);
         let text = |(name, variable): (&String, &Variable)| Some((name.clone(), variable.value.as_ref()?.to_string()));
-        Arc::clone(self.cached_env.get_or_insert_with(|| Arc::new(exported.filter_map(text).collect())))
+        Arc::clone(
+            self.cached_env
+                .get_or_insert_with(|| Arc::new(environment::Variables::Own(exported.filter_map(text).collect()))),
+        )
     }
 
     /// Adds the dialect's prefix: `sh: 1: …`, `bash: line 1: …`, `sh: …`.

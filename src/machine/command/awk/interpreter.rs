@@ -140,7 +140,7 @@ impl Awk {
         (awk.stack[slot::NR], awk.stack[slot::FNR]) = (Value::Number(0.0), Value::Number(0.0));
         let environment = awk.array(Slot::Global(slot::ENVIRON));
         for (name, value) in env.iter() {
-            awk.arrays[environment].set(name.as_str().into(), Value::StrNum(value.as_str().into()));
+            awk.arrays[environment].set(name.into(), Value::StrNum(value.as_str().into()));
         }
         awk
     }

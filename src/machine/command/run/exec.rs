@@ -10,6 +10,7 @@ use crate::fs::view::NodeRef;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::container::Environment;
+use crate::kernel::environment::Variables;
 use crate::kernel::process::HostPid;
 use crate::security::Syscall;
 
@@ -17,7 +18,7 @@ impl ToolProcess {
     /// `env [A=b…] [command…]`
     pub(super) fn env(&mut self, args: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
         let process = kernel.sandbox.processes.get(&host)?;
-        let mut env = (*process.env).clone();
+        let mut env = process.env.to_map();
         let mut args = args;
         while let Some(option) = args.first().filter(|arg| arg.starts_with('-')) {
             match (option.as_str(), args.get(1)) {
@@ -40,7 +41,7 @@ impl ToolProcess {
             self.unwritten[0] = text.into_bytes();
             return self.finish(0, "");
         }
-        self.exec_command(args, Arc::new(env), "", host, kernel)
+        self.exec_command(args, Arc::new(Variables::Own(env)), "", host, kernel)
     }
 
     /// `chroot directory [command…]`, for example into the node's files at `/host`. The default command is a shell.

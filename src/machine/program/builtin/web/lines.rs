@@ -1,6 +1,6 @@
 //! Configurations with a directive on each line: words, quotes, comments and environment variables.
 
-use crate::kernel::container::Environment;
+use crate::kernel::environment::Variables;
 
 /// podlab's own limit for blocks in blocks and files in files.
 pub(super) const DEPTH_MAX: usize = 16;
@@ -52,7 +52,7 @@ pub(super) fn read(file: &str, text: &str, quotes: [char; 2]) -> Vec<Line> {
 }
 
 /// Replaces the names between `open` and `}`. A default may follow a name after `:` or `-`.
-pub(super) fn substitute(text: &str, open: &str, env: &Environment) -> String {
+pub(super) fn substitute(text: &str, open: &str, env: &Variables) -> String {
     let mut pieces = text.split(open);
     let start = pieces.next().unwrap_or_default().to_owned();
     pieces.fold(start, |done, piece| {

@@ -6,6 +6,7 @@ use super::super::lines::{self, DEPTH_MAX, Line};
 use super::SERVER_ROOT;
 use crate::data::context::ServerContext;
 use crate::fs::path;
+use crate::kernel::environment::Variables;
 use crate::shell::glob::expand_path;
 
 /// podlab's own limit.
@@ -58,12 +59,13 @@ impl Reader {
     ) -> Result<Vec<Line>, String> {
         let text = ctx.read_text(file).map_err(|error| format!("Could not open configuration file {file}: {error}"))?;
         self.files_read += 1;
-        let mut env = ctx.env();
+        let mut env = ctx.env().to_map();
         for line in lines::read(file, &text, ['"', '\'']) {
             if let ["Define", name, value] = line.words()[..] {
-                std::sync::Arc::make_mut(&mut env).insert(name.to_owned(), value.to_owned());
+                env.insert(name.to_owned(), value.to_owned());
             }
         }
+        let env = Variables::Own(env);
         self.expand(nest(lines::read(file, &lines::substitute(&text, "${", &env), ['"', '\'']))?, depth, ctx)
     }
 

@@ -1,0 +1,93 @@
+//! The environment variables of a process.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::cri::ContainerConfig;
+use crate::image::Image;
+use crate::image::catalogue::DEFAULT_PATH;
+
+/// What the runtime sets if neither the image nor the Pod does.
+const DEFAULT_NAMES: [&str; 3] = ["PATH", "HOSTNAME", "HOME"];
+
+#[derive(Debug)]
+pub enum Variables {
+    /// Passed to `execve`.
+    Own(BTreeMap<String, String>),
+    /// Those with which a container starts; they are looked up where they are defined instead of being copied.
+    Container { config: Arc<ContainerConfig>, image: Arc<Image>, defaults: [String; 3] },
+}
+
+impl Default for Variables {
+    fn default() -> Self {
+        Self::Own(BTreeMap::new())
+    }
+}
+
+impl Variables {
+    #[must_use]
+    pub fn of_container(config: Arc<ContainerConfig>, image: Arc<Image>, hostname: &str) -> Self {
+        let home = if config.user.unwrap_or(image.user) == 0 { "/root" } else { "/" };
+        Self::Container { config, image, defaults: [DEFAULT_PATH, hostname, home].map(str::to_owned) }
+    }
+
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&String> {
+        match self {
+            Self::Own(own) => own.get(name),
+            Self::Container { config, image, defaults } => {
+                let of_pod = config.env.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
+                of_pod
+                    .or_else(|| config.service_env.get(name))
+                    .or_else(|| image.spec.env.get(name))
+                    .or_else(|| DEFAULT_NAMES.iter().position(|known| *known == name).map(|index| &defaults[index]))
+            }
+        }
+    }
+
+    #[must_use]
+    pub fn contains_key(&self, name: &str) -> bool {
+        self.get(name).is_some()
+    }
+
+    /// Sorted by name.
+    pub fn iter(&self) -> Box<dyn Iterator<Item = (&str, &String)> + '_> {
+        match self {
+            Self::Own(own) => Box::new(own.iter().map(|(name, value)| (name.as_str(), value))),
+            Self::Container { config, image, defaults } => {
+                let inherited = image.spec.env.iter().chain(config.service_env.iter());
+                let mut all: BTreeMap<&str, &String> = DEFAULT_NAMES.into_iter().zip(defaults).collect();
+                all.extend(inherited.map(|(name, value)| (name.as_str(), value)));
+                all.extend(config.env.iter().map(|(name, value)| (name.as_str(), value)));
+                Box::new(all.into_iter())
+            }
+        }
+    }
+
+    #[must_use]
+    pub fn to_map(&self) -> BTreeMap<String, String> {
+        self.iter().map(|(name, value)| (name.to_owned(), value.clone())).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cri::ServiceVariables;
+    use crate::image::{Catalogue, Reference};
+
+    #[test]
+    fn the_pod_overrides_services_and_defaults() {
+        let pair = |name: &str, value: &str| (name.to_owned(), value.to_owned());
+        let config = ContainerConfig {
+            env: vec![pair("HOME", "/first"), pair("A_PORT", "own"), pair("HOME", "/last")],
+            service_env: ServiceVariables::new(move || vec![pair("A_PORT", "1"), pair("B_PORT", "2")]),
+            ..ContainerConfig::default()
+        };
+        let image = Catalogue::built_in().unwrap().get(&Reference::parse("nginx:1.27").unwrap()).unwrap();
+        let env = Variables::of_container(Arc::new(config), image, "web");
+        let values = ["HOME", "A_PORT", "B_PORT", "HOSTNAME"].map(|name| env.get(name).unwrap().as_str());
+        assert_eq!(values, ["/last", "own", "2", "web"]);
+        assert!(env.iter().all(|(name, value)| env.get(name) == Some(value)));
+    }
+}
