@@ -25,7 +25,7 @@ use super::node_shutdown::NodeShutdown;
 use super::node_status::NodeStatusReporter;
 use super::object_cache::ObjectCache;
 use super::pleg::Pleg;
-use super::pod_worker::{PodWorker, Source};
+use super::pod_worker::{PodWorker, Source, Workers};
 use super::preemption;
 use super::recovery;
 use super::service_env::ServiceEnvCache;
@@ -44,7 +44,7 @@ const RELIST_PHASE_MAX: SimDuration = SimDuration::from_millis(999);
 pub struct Kubelet {
     pub(super) shared: Shared,
     pub(super) pods: Informer,
-    pub(super) workers: BTreeMap<PodNumber, PodWorker>,
+    pub(super) workers: Workers,
     pub(super) numbers: BTreeMap<Arc<str>, PodNumber>,
     next_number: PodNumber,
     pub(super) node_status: NodeStatusReporter,
@@ -102,7 +102,7 @@ impl Kubelet {
     }
 
     pub fn workers(&self) -> impl Iterator<Item = &PodWorker> {
-        self.workers.values()
+        self.workers.values().map(Arc::as_ref)
     }
 
     /// Starts the process. It remembers nothing: containers that still run are adopted when their Pod is read.
@@ -206,7 +206,7 @@ impl Kubelet {
         ctx: &mut Ctx<'_>,
         action: impl FnOnce(&mut PodWorker, &mut Scope<'_, '_>) -> R,
     ) -> Option<R> {
-        let worker = self.workers.get_mut(&number)?;
+        let worker = Arc::make_mut(self.workers.get_mut(&number)?);
         let mut scope = scope(&mut self.shared, host, ctx);
         let result = action(worker, &mut scope);
         if worker.is_finished() {
@@ -245,7 +245,7 @@ impl Kubelet {
         let number = self.next_number;
         self.next_number += 1;
         let cause = ctx.record("sync pod", format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()), "");
-        let others = self.workers.values().filter(|other| !other.has_released_resources());
+        let others = self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources());
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);
         let is_known = recovery::adopt_running(&mut worker, &mut scope);
@@ -267,7 +267,7 @@ impl Kubelet {
             Some(admission::Rejection { reason: "UnexpectedAdmissionError".to_owned(), message })
         });
         self.numbers.insert(pod.metadata.uid().into(), number);
-        self.workers.insert(number, worker);
+        self.workers.insert(number, Arc::new(worker));
         for victim in victims {
             self.with_worker(victim, host, ctx, preemption::preempt);
         }

@@ -88,8 +88,7 @@ impl Kubelet {
         let is_wanted = |uid: &str| wanted.iter().any(|pod| pod.metadata.uid() == uid);
         let is_file = |worker: &&PodWorker| matches!(worker.source, Source::File { .. });
         let gone: Vec<PodNumber> = self
-            .workers
-            .values()
+            .workers()
             .filter(is_file)
             .filter(|worker| !is_wanted(worker.pod.metadata.uid()) && !worker.is_gone)
             .map(|worker| worker.number)

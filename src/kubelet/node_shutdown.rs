@@ -3,13 +3,11 @@
 //! Models `pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go`. If the configuration has no grace periods, the
 //! machine does not wait for its Pods.
 
-use std::collections::BTreeMap;
-
 use podlab_client::{EventType, Timer};
 use podlab_engine::{SimDuration, SimTime};
 
 use super::configuration::ShutdownGroup;
-use super::pod_worker::{PodWorker, Stage, Termination};
+use super::pod_worker::{PodWorker, Stage, Termination, Workers};
 use super::shared::{PodNumber, Scope, purpose};
 
 /// How often the kubelet checks whether a group has ended.
@@ -29,7 +27,7 @@ pub type Terminations = Vec<(PodNumber, Termination)>;
 
 impl NodeShutdown {
     /// `None` if the kubelet does not delay the shutdown.
-    pub fn begin(workers: &BTreeMap<PodNumber, PodWorker>, scope: &mut Scope<'_, '_>) -> Option<Self> {
+    pub fn begin(workers: &Workers, scope: &mut Scope<'_, '_>) -> Option<Self> {
         let settings = scope.shared.config.settings.shutdown.clone();
         if settings.is_empty() {
             return None;
@@ -49,7 +47,7 @@ impl NodeShutdown {
     }
 
     /// Stops the next group as soon as the current one has ended or its time is over.
-    pub fn check(&mut self, workers: &BTreeMap<PodNumber, PodWorker>, scope: &mut Scope<'_, '_>) -> Terminations {
+    pub fn check(&mut self, workers: &Workers, scope: &mut Scope<'_, '_>) -> Terminations {
         let now = scope.now();
         let is_there = |number| workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
         scope.ctx.timer(CHECK_PERIOD, Timer::new(purpose::SHUTDOWN, 0));

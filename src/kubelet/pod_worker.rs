@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/kubelet/pod_workers.go`.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use podlab_client::CallId;
@@ -111,6 +111,9 @@ pub struct StatusReport {
     pub is_delete_sent: bool,
     pub retry_at: Option<SimTime>,
 }
+
+/// The workers of a kubelet. Checkpoints share those that have not changed.
+pub type Workers = BTreeMap<PodNumber, Arc<PodWorker>>;
 
 /// The worker of one Pod.
 #[derive(Clone, Debug)]

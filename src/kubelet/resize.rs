@@ -328,7 +328,7 @@ impl Kubelet {
                 return Some(Err(("Infeasible", format!("Node didn't have enough capacity: {text}"))));
             }
         }
-        let others = self.workers.values().filter(|other| other.number != number && !other.has_released_resources());
+        let others = self.workers().filter(|other| other.number != number && !other.has_released_resources());
         Some(
             admission::fits_allocatable(&wanted, others, allocatable)
                 .map_err(|rejection| ("Deferred", rejection.message)),

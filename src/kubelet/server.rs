@@ -111,6 +111,6 @@ impl Kubelet {
         let is_it = |worker: &&PodWorker| {
             worker.pod.metadata.namespace() == namespace && worker.pod.metadata.name() == name && !worker.is_gone
         };
-        self.workers.values().find(is_it).ok_or_else(|| format!("pod '{name}.{namespace}' not found"))
+        self.workers().find(is_it).ok_or_else(|| format!("pod '{name}.{namespace}' not found"))
     }
 }

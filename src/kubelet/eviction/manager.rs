@@ -12,7 +12,7 @@ use podlab_machine::Machine;
 use super::threshold::{Observation, Resource, Threshold};
 use super::{local_storage, message, ranking};
 use crate::image_gc;
-use crate::pod_worker::{PodWorker, Stage, Termination};
+use crate::pod_worker::{PodWorker, Stage, Termination, Workers};
 use crate::shared::{PodNumber, Scope};
 
 /// The grace period, in seconds, at a hard threshold. Source: `immediateEvictionGracePeriodSeconds`.
@@ -42,11 +42,7 @@ type MetThreshold = (Threshold, Observation);
 
 impl EvictionManager {
     /// Updates the pressure conditions, and returns the Pods to evict.
-    pub fn synchronize(
-        &mut self,
-        workers: &mut BTreeMap<PodNumber, PodWorker>,
-        scope: &mut Scope<'_, '_>,
-    ) -> Vec<(PodNumber, Termination)> {
+    pub fn synchronize(&mut self, workers: &mut Workers, scope: &mut Scope<'_, '_>) -> Vec<(PodNumber, Termination)> {
         let now = scope.now();
         let mut met = self.thresholds_met(scope.machine, &scope.shared.config.settings.thresholds, now);
         self.update_pressure(scope);
@@ -109,7 +105,7 @@ impl EvictionManager {
         };
     }
 
-    fn waits_for_victim(&mut self, workers: &BTreeMap<PodNumber, PodWorker>, now: SimTime) -> bool {
+    fn waits_for_victim(&mut self, workers: &Workers, now: SimTime) -> bool {
         self.victim = self.victim.filter(|(number, since)| {
             let is_there = workers.get(number).is_some_and(|worker| worker.stage != Stage::Terminated);
             is_there && now.since(*since) < CLEANUP
@@ -119,8 +115,8 @@ impl EvictionManager {
 }
 
 /// Removes dead containers and unused images. Returns whether that was enough.
-fn reclaim(workers: &mut BTreeMap<PodNumber, PodWorker>, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
-    workers.values_mut().for_each(|worker| worker.drop_dead_containers(scope));
+fn reclaim(workers: &mut Workers, threshold: &Threshold, scope: &mut Scope<'_, '_>) -> bool {
+    workers.values_mut().for_each(|worker| Arc::make_mut(worker).drop_dead_containers(scope));
     image_gc::remove_unused(scope);
     !threshold.is_met(threshold.signal.observe(scope.machine), true)
 }
