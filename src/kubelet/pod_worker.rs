@@ -14,6 +14,7 @@ use podlab_model::{Meta, Pod, PodPhase};
 
 use super::container_slot::ContainerSlot;
 use super::ephemeral;
+use super::eviction::local_storage;
 use super::hook::HookRun;
 use super::resize::{self, Resize};
 use super::shared::{PodNumber, Scope};
@@ -125,6 +126,8 @@ pub struct PodWorker {
     pub resize: Resize,
     /// The sum of its allocated requests.
     pub requests: Resources,
+    /// Saves the eviction manager from reading every spec every ten seconds.
+    pub has_storage_limits: bool,
     pub source: Source,
     pub stage: Stage,
     /// The Pod does not exist in the API any more.
@@ -177,6 +180,7 @@ impl PodWorker {
             },
             last_ip: pod.ip().parse().ok(),
             requests: pod_requests(&pod.spec),
+            has_storage_limits: local_storage::has_limits(&pod.spec),
             pod,
             resize,
             source,
@@ -204,8 +208,10 @@ impl PodWorker {
     /// being cleaned up. Source: `filterOutInactivePods`.
     #[must_use]
     pub fn has_released_resources(&self) -> bool {
-        let reported = self.report.status.phase.as_deref().and_then(PodPhase::parse);
-        self.stage == Stage::Terminated || reported.is_some_and(PodPhase::is_final)
+        // The status is final only if `final_phase` is set, which is cheaper to read.
+        let reported = || self.report.status.phase.as_deref().and_then(PodPhase::parse);
+        self.stage == Stage::Terminated
+            || (self.report.final_phase.is_some() && reported().is_some_and(PodPhase::is_final))
     }
 
     /// `web_default(0b5c…)`, as in messages of the kubelet.
@@ -339,6 +345,7 @@ impl PodWorker {
         self.add_ephemeral_slots();
         if spec_changed {
             self.requests = self.allocated_requests();
+            self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         }
         let meta = &self.pod.metadata;
         if meta.deletion_timestamp.is_some() && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)

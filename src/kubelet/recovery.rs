@@ -11,12 +11,8 @@ use super::shared::Scope;
 /// Adopts the sandboxes and containers of a Pod. Returns whether there were any.
 pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool {
     let uid = worker.pod.metadata.uid();
-    let mut sandboxes: Vec<_> = scope
-        .machine
-        .sandboxes()
-        .filter(|sandbox| &*sandbox.config.uid == uid)
-        .map(|sandbox| (sandbox.id, sandbox.is_ready, sandbox.config.ip))
-        .collect();
+    let mut sandboxes: Vec<_> =
+        scope.machine.sandboxes_of(uid).map(|sandbox| (sandbox.id, sandbox.is_ready, sandbox.config.ip)).collect();
     let newest = sandboxes.pop();
     worker.old_sandboxes = sandboxes.into_iter().map(|(id, ..)| id).collect();
     let Some((id, is_ready, ip)) = newest else { return false };
@@ -35,7 +31,7 @@ pub fn adopt_running(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) -> bool 
 
 fn adopt_containers(worker: &mut PodWorker, scope: &mut Scope<'_, '_>) {
     let uid = worker.pod.metadata.uid().to_owned();
-    let mine = scope.machine.sandboxes().filter(|sandbox| *sandbox.config.uid == *uid);
+    let mine = scope.machine.sandboxes_of(&uid);
     let found: Vec<(ContainerId, String, ContainerState)> = mine
         .flat_map(|sandbox| sandbox.containers.values())
         .map(|container| (container.id, container.config.name.to_string(), container.state))

@@ -18,6 +18,7 @@ use super::admission;
 use super::conditions::ConditionValue;
 use super::container_config::amount;
 use super::container_slot::{ContainerSlot, Role};
+use super::eviction::local_storage;
 use super::host::Host;
 use super::kubelet::Kubelet;
 use super::pod_worker::{PodWorker, Stage};
@@ -174,6 +175,7 @@ impl PodWorker {
     fn allocate(&mut self, scope: &mut Scope<'_, '_>) {
         let Some(wanted) = self.resize.wanted.take() else { return };
         let before = std::mem::replace(&mut self.pod, wanted);
+        self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         self.resize = Resize { is_in_progress: true, ..Resize::default() };
         self.requests = self.allocated_requests();
         for slot in &mut self.slots {

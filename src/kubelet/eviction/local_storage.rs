@@ -4,6 +4,7 @@
 
 use podlab_machine::{Machine, VolumeCleanup};
 use podlab_model::Quantity;
+use podlab_model::core::PodSpec;
 
 use super::manager;
 use super::ranking::disk_of;
@@ -11,10 +12,17 @@ use crate::container_config::amount;
 use crate::pod_worker::{PodWorker, Stage, Termination};
 use crate::shared::PodNumber;
 
+#[must_use]
+pub fn has_limits(spec: &PodSpec) -> bool {
+    let mut empty_dirs = spec.volumes.iter().flatten().filter_map(|volume| volume.empty_dir.as_ref());
+    let mut containers = spec.init_containers.iter().flatten().chain(&spec.containers);
+    empty_dirs.any(|it| it.size_limit.is_some()) || containers.any(|it| limit_of(it.resources.as_ref()).is_some())
+}
+
 /// Checks the size limits of emptyDir volumes, of the whole Pod and of each container.
 #[must_use]
 pub fn over_limit(worker: &PodWorker, machine: &Machine) -> Option<(PodNumber, Termination)> {
-    if worker.stage != Stage::Sync {
+    if !worker.has_storage_limits || worker.stage != Stage::Sync {
         return None;
     }
     let message =

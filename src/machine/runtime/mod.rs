@@ -16,7 +16,7 @@ pub mod terminated;
 pub mod usage;
 pub mod volumes;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::cri::{ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId};
@@ -43,6 +43,8 @@ pub struct Machine {
     filler_inodes: u64,
     images: Store,
     sandboxes: BTreeMap<SandboxId, Arc<Sandbox>>,
+    /// The sandboxes by the hash of their Pod's UID.
+    sandboxes_by_pod: BTreeSet<(u64, SandboxId)>,
     containers: BTreeMap<ContainerId, SandboxId>,
     execs: BTreeMap<ExecId, SandboxId>,
     sockets: BTreeMap<SocketId, SandboxId>,
@@ -62,8 +64,7 @@ impl Machine {
     #[must_use]
     pub fn new(config: MachineConfig, catalogue: Arc<Catalogue>) -> Self {
         // Ids of different machines must differ: the machine's name decides where its numbers begin.
-        let fnv1a = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-        let first = config.name.bytes().fold(0xcbf2_9ce4_8422_2325, fnv1a) << 24 >> 1;
+        let first = fnv1a(&config.name) << 24 >> 1;
         let shared = Shared::new(&config, first);
         Self {
             config: Arc::new(config),
@@ -73,6 +74,7 @@ impl Machine {
             filler_inodes: 0,
             images: Store::default(),
             sandboxes: BTreeMap::new(),
+            sandboxes_by_pod: BTreeSet::new(),
             containers: BTreeMap::new(),
             execs: BTreeMap::new(),
             sockets: BTreeMap::new(),
@@ -182,6 +184,10 @@ impl Machine {
     fn allocate_id(&mut self) -> u64 {
         self.shared.allocate_id()
     }
+}
+
+fn fnv1a(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
 }
 
 #[cfg(test)]

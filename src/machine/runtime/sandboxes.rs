@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::Arc;
 
-use super::Machine;
+use super::{Machine, fnv1a};
 use crate::cri::{
     Exit, ExitReason, MachineEvent, MachineEventKind, RuntimeError, SandboxConfig, SandboxId, SocketId, SocketOutcome,
 };
@@ -34,6 +34,7 @@ impl Machine {
         }
         let id = SandboxId(self.allocate_id());
         let shares = config.share_processes;
+        self.sandboxes_by_pod.insert((fnv1a(&config.uid), id));
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
         if shares {
             self.with_kernel(now, id, |kernel| {
@@ -102,6 +103,7 @@ impl Machine {
     pub fn remove_sandbox(&mut self, now: SimTime, id: SandboxId, cause: CauseId) {
         self.stop_sandbox(now, id, cause);
         let Some(sandbox) = self.sandboxes.remove(&id) else { return };
+        self.sandboxes_by_pod.remove(&(fnv1a(&sandbox.config.uid), id));
         for (container, state) in &sandbox.containers {
             self.terminated.record(&sandbox, state);
             self.containers.remove(container);
@@ -128,6 +130,13 @@ impl Machine {
     /// All sandboxes, stopped ones included.
     pub fn sandboxes(&self) -> impl Iterator<Item = &Sandbox> {
         self.sandboxes.values().map(|sandbox| &**sandbox)
+    }
+
+    /// The sandboxes of the Pod with this UID, oldest first.
+    pub fn sandboxes_of(&self, uid: &str) -> impl Iterator<Item = &Sandbox> {
+        let hash = fnv1a(uid);
+        let candidates = self.sandboxes_by_pod.range((hash, SandboxId(0))..=(hash, SandboxId(u64::MAX)));
+        candidates.map(|(_, id)| &*self.sandboxes[id]).filter(move |sandbox| *sandbox.config.uid == *uid)
     }
 
     #[must_use]
