@@ -40,13 +40,13 @@ pub fn pod_conditions(worker: &PodWorker, status: &PodStatus, scope: &Scope<'_, 
     let is_own = |type_: &str| wanted.iter().any(|(own, _)| *own == type_) || resize::CONDITIONS.contains(&type_);
     let foreign = foreign.filter(|condition| !is_own(&condition.type_)).cloned();
     let foreign: Vec<_> = foreign.collect();
-    let own = wanted.iter().map(|(type_, value)| condition(worker, type_, value, scope));
+    let own = wanted.into_iter().map(|(type_, value)| condition(worker, type_, value, scope));
     foreign.into_iter().chain(own).collect()
 }
 
-fn condition(worker: &PodWorker, type_: &str, value: &ConditionValue, scope: &Scope<'_, '_>) -> PodCondition {
+fn condition(worker: &PodWorker, type_: &str, value: ConditionValue, scope: &Scope<'_, '_>) -> PodCondition {
     let (is_true, reason, message) = value;
-    let status = if *is_true { "True" } else { "False" };
+    let status = if is_true { "True" } else { "False" };
     let has_type = |condition: &&PodCondition| condition.type_ == type_;
     let before = worker.report.status.conditions.iter().flatten().find(has_type);
     let before = before.or_else(|| worker.pod.status.conditions.iter().flatten().find(has_type));
@@ -54,8 +54,8 @@ fn condition(worker: &PodWorker, type_: &str, value: &ConditionValue, scope: &Sc
     PodCondition {
         type_: type_.to_owned(),
         status: status.to_owned(),
-        reason: Some((*reason).to_owned()).filter(|reason| !reason.is_empty()),
-        message: Some(message.clone()).filter(|message| !message.is_empty()),
+        reason: Some(reason.to_owned()).filter(|reason| !reason.is_empty()),
+        message: Some(message).filter(|message| !message.is_empty()),
         last_probe_time: None,
         last_transition_time: since.or_else(|| Some(time::time(scope.ctx.now))),
         observed_generation: worker.pod.metadata.generation,
@@ -99,7 +99,7 @@ fn containers_ready(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machi
     if unready.is_empty() {
         return (true, "", String::new());
     }
-    (false, "ContainersNotReady", format!("containers with unready status: [{}]", unready.join(" ")))
+    (false, "ContainersNotReady", ["containers with unready status: [", &unready.join(" "), "]"].concat())
 }
 
 /// `Ready` needs `ContainersReady` and every readiness gate.

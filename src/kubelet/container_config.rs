@@ -140,9 +140,8 @@ impl PodWorker {
         let user = own.and_then(|own| own.run_as_user).or_else(|| of_pod.and_then(|pod| pod.run_as_user));
         let non_root = own.and_then(|own| own.run_as_non_root).or_else(|| of_pod.and_then(|pod| pod.run_as_non_root))
             == Some(true);
-        let meta = &self.pod.metadata;
         let container_path =
-            format!("(pod: \"{}_{}({})\", container: {})", meta.name(), meta.namespace(), meta.uid(), spec.name);
+            std::fmt::from_fn(|f| write!(f, "(pod: \"{}\", container: {})", self.full_name(), spec.name));
         let image_user = || {
             let image = spec.image.as_deref().unwrap_or_default();
             let info = scope.machine.image_status(image).ok().flatten();

@@ -135,7 +135,7 @@ impl ContainerSlot {
             Role::Init | Role::Sidecar => "initContainers",
             Role::Ephemeral => "ephemeralContainers",
         };
-        format!("spec.{list}{{{}}}", self.spec(pod).name)
+        ["spec.", list, "{", &self.spec(pod).name, "}"].concat()
     }
 
     /// The status of the newest instance in the container runtime.

@@ -90,7 +90,7 @@ impl PodWorker {
 
     pub fn start_process(&mut self, slot: usize, id: ContainerId, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
-        let image = self.slots[slot].spec(&self.pod).image.clone().unwrap_or_default();
+        let image = self.slots[slot].spec(&self.pod).image.as_deref().unwrap_or_default();
         let cause = scope.ctx.record("start container", self.container_path(slot), image);
         let result = scope.machine.start_container(now, id, cause);
         scope.shared.pleg.mark(self.number, scope.ctx);

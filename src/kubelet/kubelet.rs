@@ -32,6 +32,7 @@ use super::service_env::ServiceEnvCache;
 use super::shared::{Owners, PodNumber, Scope, Shared};
 use super::static_pods;
 use super::streams::Streams;
+use super::trace_path::TracePath;
 
 /// The informers of the kubelet.
 const PODS: u16 = 0;
@@ -244,7 +245,7 @@ impl Kubelet {
     pub(super) fn add_pod(&mut self, pod: Arc<Pod>, source: Source, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let number = self.next_number;
         self.next_number += 1;
-        let cause = ctx.record("sync pod", format!("pods/{}/{}", pod.metadata.namespace(), pod.metadata.name()), "");
+        let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
         let others = self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources());
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);

@@ -72,6 +72,7 @@ pub mod summary;
 pub mod sync_pod;
 pub mod termination;
 pub mod termination_message;
+pub mod trace_path;
 pub mod volume_manager;
 
 pub use cadvisor::{ContainerCounters, Counters, ResourceMetrics};

@@ -29,9 +29,11 @@ impl PodWorker {
         env: &Variables,
         scope: &mut Scope<'_, '_>,
     ) -> Result<Vec<Mount>, ConfigError> {
-        let mounts = spec.volume_mounts.as_deref().unwrap_or_default().iter().enumerate();
-        let mounts = mounts.map(|(index, mount)| self.mount(spec, (attempt, index), mount, env, scope));
-        let mut mounts = mounts.collect::<Result<Vec<Mount>, _>>()?;
+        let wanted = spec.volume_mounts.as_deref().unwrap_or_default();
+        let mut mounts = Vec::with_capacity(wanted.len());
+        for (index, mount) in wanted.iter().enumerate() {
+            mounts.push(self.mount(spec, (attempt, index), mount, env, scope)?);
+        }
         // Deeper paths are mounted later. Source: containerd's `orderedMounts`.
         mounts.sort_by_key(|mount| path::parts("/", &mount.path).len());
         Ok(mounts)

@@ -2,8 +2,6 @@
 //!
 //! Models `generateAPIPodStatus` and `getPhase` in `pkg/kubelet/kubelet_pods.go`.
 
-use std::sync::Arc;
-
 use podlab_machine::{ContainerState as RuntimeState, ContainerStatus as RuntimeStatus, Machine};
 use podlab_model::core::{
     ContainerState, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting, ContainerStatus, HostIP,
@@ -46,9 +44,9 @@ impl PodWorker {
         }
         let statuses = |roles: &[Role]| -> Vec<ContainerStatus> {
             let mine = self.slots.iter().filter(|slot| roles.contains(&slot.role));
-            let mut statuses: Vec<_> = mine.map(|slot| self.container_status(slot, scope.machine)).collect();
             // These lists are kept as long as the Pod, so they must not waste memory.
-            statuses.shrink_to_fit();
+            let mut statuses = Vec::with_capacity(mine.clone().count());
+            statuses.extend(mine.map(|slot| self.container_status(slot, scope.machine)));
             statuses
         };
         let (init_statuses, mut app_statuses) = (statuses(&[Role::Init, Role::Sidecar]), statuses(&[Role::App]));
@@ -181,7 +179,6 @@ impl PodWorker {
         let newest = slot.status(machine);
         let mut status = ContainerStatus {
             name: spec.name.clone(),
-            image: spec.image.clone().unwrap_or_default(),
             started: (slot.role != Role::Ephemeral).then_some(false),
             volume_mounts: spec
                 .volume_mounts
@@ -193,13 +190,14 @@ impl PodWorker {
         let previous = previous.map(|it| terminated(&it, spec, machine)).unwrap_or_default();
         status.last_state = Some(if slot.was_reset { ended_by_restart_of_all(previous) } else { previous });
         let Some(newest) = newest else {
+            status.image = spec.image.clone().unwrap_or_default();
             status.state = Some(self.waiting(slot));
             return status;
         };
         status.restart_count = i32::try_from(newest.attempt).unwrap_or(i32::MAX);
         status.container_id = Some(format!("containerd://{}", newest.id));
-        status.image = full_name(&newest.image);
-        status.image_id = newest.image_digest.to_string();
+        status.image = full_name(&newest, machine);
+        status.image_id = newest.image_digest.as_ref().to_owned();
         // A container that does not run gets the allocated resources when it starts. Source:
         // `convertContainerStatusResources`.
         let actual_resources = slot.actual_resources.as_deref().or(spec.resources.as_ref());
@@ -297,6 +295,11 @@ fn ended_by_restart_of_all(mut state: ContainerState) -> ContainerState {
 }
 
 /// `docker.io/library/nginx:1.27`: containerd reports full names.
-fn full_name(image: &Arc<str>) -> String {
+fn full_name(status: &RuntimeStatus, machine: &Machine) -> String {
+    let image = &status.image;
+    // An image that was found by its digest may be stored under another name.
+    if let Some(container) = machine.container(status.id).filter(|_| !image.contains('@')) {
+        return container.image.info.reference.as_ref().to_owned();
+    }
     podlab_machine::image::Reference::parse(image).map_or_else(|_| image.to_string(), |full| full.to_string())
 }

@@ -18,6 +18,7 @@ use super::eviction::local_storage;
 use super::hook::HookRun;
 use super::resize::{self, Resize};
 use super::shared::{PodNumber, Scope};
+use super::trace_path::TracePath;
 use super::volume_manager::PodVolumes;
 
 /// How long to wait after an error. Source: `pkg/kubelet/pod_workers.go`, `backOffPeriod`.
@@ -223,14 +224,14 @@ impl PodWorker {
 
     /// `pods/default/web`, as in the trace.
     #[must_use]
-    pub fn path(&self) -> String {
-        format!("pods/{}/{}", self.pod.metadata.namespace(), self.pod.metadata.name())
+    pub fn path(&self) -> TracePath<'_> {
+        TracePath { pod: &self.pod, container: None }
     }
 
     /// `pods/default/web/app`, as in the trace.
     #[must_use]
-    pub fn container_path(&self, slot: usize) -> String {
-        format!("{}/{}", self.path(), self.slots[slot].spec(&self.pod).name)
+    pub fn container_path(&self, slot: usize) -> TracePath<'_> {
+        TracePath { pod: &self.pod, container: Some(&self.slots[slot].spec(&self.pod).name) }
     }
 
     #[must_use]

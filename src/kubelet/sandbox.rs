@@ -3,6 +3,7 @@
 //! Models `pkg/kubelet/kuberuntime/kuberuntime_sandbox.go` and `pkg/kubelet/network/dns/dns.go`.
 
 use std::net::IpAddr;
+use std::sync::Arc;
 
 use podlab_client::EventType;
 use podlab_machine::{DnsConfig, PortMapping, SandboxConfig, SandboxId};
@@ -104,7 +105,7 @@ impl PodWorker {
             namespace: meta.namespace().into(),
             name: meta.name().into(),
             uid: meta.uid().into(),
-            hostname: self.hostname(scope).into(),
+            hostname: self.hostname(scope),
             domain: self.domain(scope).into(),
             ip: None,
             host_network: self.is_host_network(),
@@ -142,16 +143,17 @@ impl PodWorker {
         format!("{subdomain}.{}.svc.{cluster}", self.pod.metadata.namespace())
     }
 
-    fn hostname(&self, scope: &Scope<'_, '_>) -> String {
+    fn hostname(&self, scope: &Scope<'_, '_>) -> Arc<str> {
         if self.is_host_network() {
-            return scope.shared.config.node.to_string();
+            return scope.node_name();
         }
         let name = self.pod.spec.hostname.as_deref().unwrap_or_else(|| self.pod.metadata.name());
-        name.chars().take(HOSTNAME_MAX).collect::<String>().trim_end_matches(['-', '.']).to_owned()
+        let end = name.char_indices().nth(HOSTNAME_MAX).map_or(name.len(), |(at, _)| at);
+        name[..end].trim_end_matches(['-', '.']).into()
     }
 
     fn dns(&self, scope: &mut Scope<'_, '_>) -> DnsConfig {
-        let config = std::sync::Arc::clone(&scope.shared.config);
+        let config = Arc::clone(&scope.shared.config);
         let policy = self.pod.spec.dns_policy.as_deref().unwrap_or("ClusterFirst");
         let is_cluster = match policy {
             "ClusterFirstWithHostNet" => true,
@@ -162,8 +164,8 @@ impl PodWorker {
             ("None", ..) => DnsConfig::default(),
             (_, true, Some(server)) => {
                 let domain = &config.cluster_domain;
-                let own = format!("{}.svc.{domain}", self.pod.metadata.namespace());
-                let mut searches = vec![own, format!("svc.{domain}"), domain.to_string()];
+                let own = [self.pod.metadata.namespace(), ".svc.", domain].concat();
+                let mut searches = vec![own, ["svc.", domain].concat(), domain.to_string()];
                 searches.extend(config.host_dns.searches.iter().cloned());
                 DnsConfig { nameservers: vec![server], searches, options: vec![NDOTS.to_owned()] }
             }

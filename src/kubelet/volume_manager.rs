@@ -61,9 +61,10 @@ impl PodWorker {
 
     /// The indexes of volumes that are used by a container and not mounted.
     fn missing_volumes(&self) -> Vec<usize> {
-        let Some(volumes) = self.pod.spec.volumes.as_deref().filter(|volumes| !volumes.is_empty()) else {
+        let volumes = self.pod.spec.volumes.as_deref().unwrap_or_default();
+        if volumes.iter().all(|volume| self.volumes.mounted.contains_key(volume.name.as_str())) {
             return Vec::new();
-        };
+        }
         let wanted = mounted_names(&self.pod);
         let is_missing = |name: &str| wanted.contains(name) && !self.volumes.mounted.contains_key(name);
         (0..volumes.len())

@@ -1,6 +1,6 @@
 //! Runtime ids: `u64`s that display as 64 hexadecimal digits.
 
-use std::fmt;
+use std::fmt::{self, Write};
 use std::sync::Arc;
 
 macro_rules! id {
@@ -57,7 +57,10 @@ fn hexadecimal(number: u64) -> String {
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
         mixed ^ (mixed >> 31)
     };
-    format!("{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word())
+    let mut digits = String::with_capacity(64);
+    // Writing to a String cannot fail.
+    write!(digits, "{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word()).unwrap_or_default();
+    digits
 }
 
 /// The name of a volume that containers mount, unique per machine; for a PVC the name of its PersistentVolume.

@@ -11,7 +11,7 @@ use super::fs_group;
 /// The name of a volume that belongs to one Pod.
 #[must_use]
 pub fn handle(request: &VolumeRequest<'_>) -> VolumeHandle {
-    VolumeHandle::new(&format!("{}/{}", request.pod.metadata.uid(), request.volume.name))
+    VolumeHandle::new(&[request.pod.metadata.uid(), &request.volume.name].join("/"))
 }
 
 pub fn set_up(request: &VolumeRequest<'_>, source: &EmptyDirVolumeSource, machine: &mut Machine) -> MountedVolume {
