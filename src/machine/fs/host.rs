@@ -74,18 +74,28 @@ const OS_RELEASE: &str =
 /// The files of a machine that has just been set up.
 #[must_use]
 pub fn root_filesystem(name: &str) -> Directory {
+    static COMMON: OnceLock<Directory> = OnceLock::new();
+    let mut root = COMMON.get_or_init(common_files).clone();
+    for (file, text) in
+        [("hostname", format!("{name}\n")), ("hosts", format!("127.0.0.1 localhost\n127.0.1.1 {name}\n"))]
+    {
+        root.put(&["etc", file], Node::File(File::new(text, 0o644))).expect("/etc is a directory");
+    }
+    root
+}
+
+/// What all machines share.
+fn common_files() -> Directory {
     let mut root = Directory::default();
     let folders = DIRECTORIES.iter().map(|folder| (*folder, Node::Directory(Directory::default())));
     let links = [("/bin", "usr/bin"), ("/sbin", "usr/bin"), ("/lib", "usr/lib")];
     let links = links.map(|(place, target)| (place, Node::Link(target.into())));
     let programs = [("/usr/bin", Node::Directory(programs())), ("/usr/lib", Node::Directory(Directory::default()))];
-    let file = |text: String| Node::File(File::new(text, 0o644));
+    let file = |text: &str| Node::File(File::new(text, 0o644));
     let texts = [
-        ("/etc/hostname", format!("{name}\n")),
-        ("/etc/hosts", format!("127.0.0.1 localhost\n127.0.1.1 {name}\n")),
-        ("/etc/os-release", OS_RELEASE.to_owned()),
-        ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n".to_owned()),
-        ("/etc/group", "root:x:0:\n".to_owned()),
+        ("/etc/os-release", OS_RELEASE),
+        ("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
+        ("/etc/group", "root:x:0:\n"),
     ];
     for (place, node) in folders.chain(links).chain(programs).chain(texts.map(|(place, text)| (place, file(text)))) {
         // None of these is below a file.
@@ -94,29 +104,25 @@ pub fn root_filesystem(name: &str) -> Directory {
     root
 }
 
-/// The contents of `/usr/bin`, shared by all machines.
+/// The contents of `/usr/bin`.
 fn programs() -> Directory {
-    static PROGRAMS: OnceLock<Directory> = OnceLock::new();
-    let make = || {
-        let tool = |name: &'static str| (name, Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }));
-        let shells = [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)];
-        let mut folder = Directory::default();
-        let shells = shells.map(|(name, dialect)| (name, Executable::Shell(dialect)));
-        for (name, program) in
-            Flavour::Gnu.tools().chain(EXTRA_TOOLS).chain(crate::data::host::TOOLS).map(tool).chain(shells)
-        {
-            let file = File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
-            folder.put(&[name], Node::File(file)).map(drop).unwrap_or_default();
-        }
-        for (name, script) in SCRIPTS {
-            folder
-                .put(&[name], Node::File(File::new(format!("#!/bin/sh\n{script}\n"), 0o755)))
-                .map(drop)
-                .unwrap_or_default();
-        }
+    let tool = |name: &'static str| (name, Executable::Tool(Tool { name: name.into(), flavour: Flavour::Gnu }));
+    let shells = [("sh", Dialect::Dash), ("dash", Dialect::Dash), ("bash", Dialect::Bash)];
+    let mut folder = Directory::default();
+    let shells = shells.map(|(name, dialect)| (name, Executable::Shell(dialect)));
+    for (name, program) in
+        Flavour::Gnu.tools().chain(EXTRA_TOOLS).chain(crate::data::host::TOOLS).map(tool).chain(shells)
+    {
+        let file = File { content: Content::Executable(Arc::new(program)), meta: Meta::root(0o755) };
+        folder.put(&[name], Node::File(file)).map(drop).unwrap_or_default();
+    }
+    for (name, script) in SCRIPTS {
         folder
-    };
-    PROGRAMS.get_or_init(make).clone()
+            .put(&[name], Node::File(File::new(format!("#!/bin/sh\n{script}\n"), 0o755)))
+            .map(drop)
+            .unwrap_or_default();
+    }
+    folder
 }
 
 #[cfg(test)]
