@@ -6,13 +6,14 @@ use std::sync::{Arc, OnceLock};
 use sha2::{Digest, Sha256};
 
 use super::document;
-use super::executable::{Dialect, Executable, Flavour, Tool};
 use super::reference::Reference;
-use super::spec::{FileSpec, ImageSpec};
+use super::root::build_root;
+use super::spec::ImageSpec;
 use super::stand_in;
 use super::tags::with_tag;
 use crate::cri::ImageInfo;
-use crate::fs::{Content, Directory, File, Meta, Node, device, path};
+use crate::fs::Directory;
+use crate::lazy::Lazy;
 use crate::signal::Signal;
 use podlab_model::from_value;
 
@@ -54,7 +55,7 @@ pub struct Catalogue {
 
 #[derive(Clone, Debug, Default)]
 struct Repository {
-    listed: BTreeMap<String, Arc<Image>>,
+    listed: BTreeMap<String, Lazy<Arc<Image>>>,
     /// In the order in which they were added; the last that has a tag wins.
     sources: Vec<Arc<Source>>,
 }
@@ -63,21 +64,32 @@ struct Repository {
 #[derive(Debug)]
 struct Source {
     spec: Arc<ImageSpec>,
-    root: Directory,
-    alpine: Option<Box<Source>>,
+    root: Lazy<Result<Directory, String>>,
+    alpine: Lazy<Option<Source>>,
 }
 
 impl Source {
-    fn new(spec: ImageSpec) -> Result<Self, String> {
-        let alpine = spec.on_alpine().map(Self::new).transpose()?.map(Box::new);
-        Ok(Self { root: build_root(&spec)?, spec: Arc::new(spec), alpine })
+    fn new(spec: ImageSpec) -> Self {
+        let spec = Arc::new(spec);
+        let (for_root, for_alpine) = (Arc::clone(&spec), Arc::clone(&spec));
+        Self {
+            spec,
+            root: Lazy::new(move || build_root(&for_root)),
+            alpine: Lazy::new(move || for_alpine.on_alpine().map(Self::new)),
+        }
+    }
+
+    fn check_files(&self) -> Result<(), String> {
+        self.alpine.iter().try_for_each(Self::check_files)?;
+        self.root.as_ref().map(drop).map_err(String::clone)
     }
 
     fn image(&self, reference: Reference) -> Arc<Image> {
         let tag = reference.tag.as_deref().unwrap_or("latest");
-        let source = self.alpine.as_deref().filter(|_| tag.contains("alpine")).unwrap_or(self);
+        let source = if tag.contains("alpine") { self.alpine.as_ref().unwrap_or(self) } else { self };
         let spec = with_tag(&source.spec, tag);
-        Arc::new(build_image(reference, spec, source.root.clone()))
+        let root = source.root.as_ref().expect("added images are checked at once, built-in ones by a test");
+        Arc::new(build_image(reference, spec, root.clone()))
     }
 }
 
@@ -88,7 +100,7 @@ impl Repository {
             Some(digest) => self.listed.values().find(|image| image.info.digest.ends_with(digest.as_str())),
             None => self.listed.get(tag),
         };
-        listed.cloned().or_else(|| {
+        listed.map(|image| Arc::clone(image)).or_else(|| {
             let has_tag =
                 |spec: &ImageSpec| spec.tags.iter().any(|own| own == tag) || spec.has_tag_by_rule(tag, margin);
             let by_tag = self.sources.iter().rfind(|source| has_tag(&source.spec));
@@ -113,7 +125,9 @@ impl Catalogue {
         let mut catalogue = Self::default();
         for (name, text) in BUILT_IN {
             let specs = Self::read(text).map_err(|error| format!("{name}: {error}"))?;
-            catalogue.overlay(specs).map_err(|error| format!("{name}: {error}"))?;
+            for spec in specs {
+                catalogue.insert(Source::new(spec)).map_err(|error| format!("{name}: {error}"))?;
+            }
         }
         Ok(catalogue)
     }
@@ -138,17 +152,25 @@ impl Catalogue {
     /// An image name or file is invalid.
     pub fn overlay(&mut self, specs: Vec<ImageSpec>) -> Result<(), String> {
         for spec in specs {
-            let source = Arc::new(Source::new(spec)?);
-            let spec = &source.spec;
-            for name in [&spec.name].into_iter().chain(&spec.aliases) {
-                let name = Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
-                let repository = self.repositories.entry(name.name()).or_default();
-                let tags = if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
-                repository.sources.push(Arc::clone(&source));
-                for tag in tags {
-                    let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
-                    repository.listed.insert(tag, source.image(reference));
-                }
+            let source = Source::new(spec);
+            source.check_files()?;
+            self.insert(source)?;
+        }
+        Ok(())
+    }
+
+    fn insert(&mut self, source: Source) -> Result<(), String> {
+        let source = Arc::new(source);
+        let spec = &source.spec;
+        for name in [&spec.name].into_iter().chain(&spec.aliases) {
+            let name = Reference::parse(name).map_err(|error| format!("image `{name}`: {error}"))?;
+            let repository = self.repositories.entry(name.name()).or_default();
+            let tags = if spec.tags.is_empty() { vec!["latest".to_owned()] } else { spec.tags.clone() };
+            repository.sources.push(Arc::clone(&source));
+            for tag in tags {
+                let reference = Reference { tag: Some(tag.clone()), digest: None, ..name.clone() };
+                let source = Arc::clone(&source);
+                repository.listed.insert(tag, Lazy::new(move || source.image(reference)));
             }
         }
         Ok(())
@@ -170,7 +192,7 @@ impl Catalogue {
     /// This catalogue with a stand-in for every unknown image of a plausible name.
     #[must_use]
     pub fn with_stand_ins(&self) -> Self {
-        let source = Source::new(stand_in::image()).expect("the files of the stand-in are valid");
+        let source = Source::new(stand_in::image());
         Self { stand_in: Some(Arc::new(source)), ..self.clone() }
     }
 
@@ -194,7 +216,7 @@ impl Catalogue {
 
     /// The images of all listed tags.
     pub fn iter(&self) -> impl Iterator<Item = &Arc<Image>> {
-        self.repositories.values().flat_map(|repository| repository.listed.values())
+        self.repositories.values().flat_map(|repository| repository.listed.values()).map(|image| &**image)
     }
 }
 
@@ -230,129 +252,6 @@ fn user_id(user: &str) -> u32 {
     }
 }
 
-/// The file tree of an image: the usual folders, its shell and tools, its programs, its own files.
-fn build_root(spec: &ImageSpec) -> Result<Directory, String> {
-    let mut root = Directory::default();
-    add(&mut root, "/dev", Node::Directory(device::directory()))?;
-    let has_system = spec.shell.is_some() || spec.tools.is_some();
-    if has_system {
-        add_system(&mut root, spec);
-    }
-    // Debian-based images have a merged /usr: /bin is a symlink.
-    let is_merged = spec.tools == Some(Flavour::Gnu);
-    if is_merged {
-        root.put(&["usr", "bin"], Node::Directory(Directory::default())).unwrap_or_default();
-        root.put(&["bin"], Node::Link("usr/bin".into())).unwrap_or_default();
-    }
-    let add = |root: &mut Directory, path: &str, node: Node| match path.strip_prefix("/bin/") {
-        Some(name) if is_merged => add(root, &format!("/usr/bin/{name}"), node),
-        _ => add(root, path, node),
-    };
-    for (name, tool) in image_tools(spec) {
-        let tool_path = if name.starts_with('/') { name.to_owned() } else { format!("/bin/{name}") };
-        add(&mut root, &tool_path, executable(Executable::Tool(tool)))?;
-    }
-    if let Some(dialect) = spec.shell {
-        add(&mut root, "/bin/sh", executable(Executable::Shell(dialect)))?;
-        let dialect_path = match dialect {
-            Dialect::Dash => "/bin/dash",
-            Dialect::Ash => "/bin/ash",
-            Dialect::Bash => "/bin/bash",
-        };
-        add(&mut root, dialect_path, executable(Executable::Shell(dialect)))?;
-    }
-    if spec.bash {
-        add(&mut root, "/bin/bash", executable(Executable::Shell(Dialect::Bash)))?;
-    }
-    for path in &spec.root_directories {
-        add(&mut root, path, Node::Directory(Directory::default()))?;
-    }
-    for path in spec.directories.iter().chain(&spec.volumes) {
-        add(&mut root, path, Node::Directory(Directory::with_mode(0o777)))?;
-    }
-    for program in &spec.programs {
-        add(&mut root, &program.path, executable(Executable::Program(Arc::new(program.clone()))))?;
-    }
-    if let Some(text) = os_release(spec) {
-        add(&mut root, "/etc/os-release", Node::File(File::new(text, 0o644)))?;
-    }
-    for (path, file) in &spec.files {
-        add(&mut root, path, Node::File(build_file(file)?))?;
-    }
-    for (path, target) in &spec.links {
-        add(&mut root, path, Node::Link(target.as_str().into()))?;
-    }
-    Ok(root)
-}
-
-/// The distribution that the shell and tools suggest, without a version. An image of another one has the file in its `files`.
-fn os_release(spec: &ImageSpec) -> Option<String> {
-    let (name, id) = match (spec.shell?, spec.tools?) {
-        (Dialect::Dash, Flavour::Gnu) => ("Debian GNU/Linux", "debian"),
-        (Dialect::Ash, Flavour::Busybox) if spec.busybox_version.is_empty() => ("Alpine Linux", "alpine"),
-        _ => return None,
-    };
-    Some(format!("PRETTY_NAME=\"{name}\"\nNAME=\"{name}\"\nID={id}\n"))
-}
-
-fn add(root: &mut Directory, path: &str, node: Node) -> Result<(), String> {
-    root.put(&path::parts("/", path), node).map(|_| ()).map_err(|error| format!("{path}: {error}"))
-}
-
-fn executable(executable: Executable) -> Node {
-    Node::File(File { content: Content::Executable(Arc::new(executable)), meta: Meta::root(0o755) })
-}
-
-fn build_file(spec: &FileSpec) -> Result<File, String> {
-    match spec {
-        FileSpec::Text(text) => Ok(File::new(text.as_bytes(), 0o644)),
-        FileSpec::Full(full) => {
-            let mode = if full.mode.is_empty() { "644" } else { &full.mode };
-            let bits =
-                u16::from_str_radix(mode, 8).map_err(|_| format!("`{mode}` is no file mode; write it like \"755\""))?;
-            let mut file = File::new(full.text.as_bytes(), bits);
-            file.meta.owner = full.owner;
-            Ok(file)
-        }
-    }
-}
-
-fn image_tools(spec: &ImageSpec) -> Vec<(&str, Tool)> {
-    let usual = spec.tools.into_iter().flat_map(|flavour| flavour.tools().map(move |name| (name, flavour)));
-    let extra = spec.extra_tools.iter().map(|name| (name.as_str(), Flavour::Gnu));
-    usual.chain(extra).map(|(name, flavour)| (name, Tool { name: path::base_name(name).into(), flavour })).collect()
-}
-
-fn add_system(root: &mut Directory, spec: &ImageSpec) {
-    let folders = [
-        ("run", 0o755),
-        ("sys", 0o555),
-        ("etc", 0o755),
-        ("home", 0o755),
-        ("proc", 0o555),
-        ("root", 0o700),
-        ("tmp", 0o1777),
-        ("usr", 0o755),
-        ("var", 0o755),
-    ];
-    for (name, mode) in folders {
-        let folder = Node::Directory(Directory::with_mode(mode));
-        root.put(&[name], folder).unwrap_or_default();
-    }
-    root.put(&["var", "log"], Node::Directory(Directory::default())).unwrap_or_default();
-    root.put(&["var", "run"], Node::Directory(Directory::default())).unwrap_or_default();
-    let shell = if spec.shell == Some(Dialect::Bash) { "/bin/bash" } else { "/bin/sh" };
-    let mut passwd = format!("root:x:0:0:root:/root:{shell}\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n");
-    let mut group = "root:x:0:\nnogroup:x:65534:\n".to_owned();
-    for (name, id) in &spec.users {
-        passwd += &format!("{name}:x:{id}:{id}::/home/{name}:/bin/sh\n");
-        group += &format!("{name}:x:{id}:\n");
-    }
-    for (name, text) in [("passwd", passwd), ("group", group)] {
-        root.put(&["etc", name], Node::File(File::new(text, 0o644))).unwrap_or_default();
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -360,6 +259,10 @@ mod tests {
     #[test]
     fn every_image_of_the_catalogue_can_be_read_and_has_a_command_to_run() {
         let catalogue = Catalogue::built_in().unwrap();
+        for source in catalogue.repositories.values().flat_map(|repository| &repository.sources) {
+            assert_eq!(source.check_files(), Ok(()), "{}", source.spec.name);
+        }
+        assert_eq!(Source::new(stand_in::image()).check_files(), Ok(()));
         for image in catalogue.iter() {
             let spec = &image.spec;
             assert!(!spec.entrypoint.is_empty() || !spec.cmd.is_empty(), "{}", image.reference);

@@ -10,6 +10,7 @@ pub mod catalogue;
 pub mod document;
 pub mod executable;
 pub mod reference;
+mod root;
 pub mod spec;
 pub(crate) mod stand_in;
 pub mod store;
