@@ -15,6 +15,8 @@ const SAMPLES_KEPT: u64 = 180;
 const SAMPLE_VALIDITY: SimDuration = SimDuration::from_secs(2);
 /// Larger clusters are not sampled, since it would take too long.
 const PODS_MAX: usize = 400;
+/// Even counting the Pods takes time. So the interval grows by [`SAMPLE_INTERVAL`] for every so many of them.
+const PODS_PER_SKIPPED_SAMPLE: usize = 1_000;
 
 /// The versions of an application behind one Service.
 #[derive(Clone, Debug, PartialEq)]
@@ -117,6 +119,9 @@ impl Default for ReleaseHistory {
 impl ReleaseHistory {
     /// Takes a sample if one is due.
     pub fn sample(&mut self, cluster: &Cluster) {
+        if !self.0.is_due(cluster.now()) {
+            return;
+        }
         self.0.sample(cluster.now(), || {
             let of = |release: Release| {
                 let of = move |version: &Version| ((release.service.clone(), Arc::clone(&version.id)), version.ready());
@@ -124,6 +129,7 @@ impl ReleaseHistory {
             };
             releases(cluster).into_iter().flat_map(of).collect()
         });
+        self.0.skip(cluster.count_of(Kind::Pod) / PODS_PER_SKIPPED_SAMPLE);
     }
 
     pub fn truncate_after(&mut self, at: SimTime) {

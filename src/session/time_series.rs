@@ -22,9 +22,19 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
         Self { interval, retention: interval * count.saturating_sub(1), next_at: SimTime::ZERO, series: Arc::default() }
     }
 
+    #[must_use]
+    pub fn is_due(&self, now: SimTime) -> bool {
+        now >= self.next_at
+    }
+
+    /// Leaves out the next `count` samples.
+    pub fn skip(&mut self, count: usize) {
+        self.next_at += self.interval * count as u64;
+    }
+
     /// Takes a sample if one is due.
     pub fn sample(&mut self, now: SimTime, all: impl FnOnce() -> Vec<(Key, Value)>) {
-        if now < self.next_at {
+        if !self.is_due(now) {
             return;
         }
         self.next_at = now + self.interval;
@@ -58,6 +68,15 @@ impl<Key: Ord + Clone, Value: Clone> TimeSeries<Key, Value> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn skipped_samples_are_not_due() {
+        let mut values = TimeSeries::new(SimDuration::from_secs(5), 3);
+        values.sample(SimTime::ZERO, || vec![("key", 0)]);
+        values.skip(2);
+        assert!(!values.is_due(SimTime::from_secs(14)));
+        assert!(values.is_due(SimTime::from_secs(15)));
+    }
 
     #[test]
     fn the_newest_looks_are_kept_and_the_future_can_be_forgotten() {

@@ -5,11 +5,16 @@ use std::sync::Arc;
 use super::time_series::TimeSeries;
 use podlab_cluster::Cluster;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_model::Kind;
 
 const SAMPLE_INTERVAL: SimDuration = SimDuration::from_secs(5);
 const SAMPLES_KEPT: u64 = 72;
 /// With more containers than this only nodes are sampled, since it would take too long.
 const CONTAINERS_MAX: usize = 400;
+/// The sample of a node reads all its processes. So the interval grows by [`SAMPLE_INTERVAL`] for every so many Pods.
+const PODS_PER_SKIPPED_SAMPLE: usize = 2_000;
+/// Leaves one sample a minute.
+const SKIPPED_MAX: usize = 11;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sample {
@@ -54,7 +59,10 @@ fn samples(cluster: &Cluster) -> Vec<(Key, Sample)> {
 impl UsageHistory {
     /// Takes a sample if one is due.
     pub fn sample(&mut self, cluster: &Cluster) {
-        self.0.sample(cluster.now(), || samples(cluster));
+        if self.0.is_due(cluster.now()) {
+            self.0.sample(cluster.now(), || samples(cluster));
+            self.0.skip((cluster.count_of(Kind::Pod) / PODS_PER_SKIPPED_SAMPLE).min(SKIPPED_MAX));
+        }
     }
 
     pub fn truncate_after(&mut self, at: SimTime) {
