@@ -42,6 +42,11 @@ pub fn readiness(node: &Node) -> Readiness {
     }
 }
 
+#[must_use]
+pub fn renew_time(lease: &Lease) -> Option<&MicroTime> {
+    lease.spec.as_ref()?.renew_time.as_ref()
+}
+
 impl Health {
     /// Compares a node and its lease with the last observation.
     #[must_use]
@@ -57,11 +62,19 @@ impl Health {
             Some(before) if has_condition && before.heartbeat != heartbeat => now,
             Some(before) => before.probed_at,
         };
-        let seen = before.and_then(|before| before.renewed.clone());
-        let renewed = lease.and_then(|lease| lease.spec.as_ref()?.renew_time.clone());
-        let is_renewed = renewed.as_ref().is_some_and(|renewed| seen.as_ref().is_none_or(|seen| seen.0 < renewed.0));
-        let probed_at = if is_renewed { now } else { probed_at };
-        Self { heartbeat, has_condition, renewed: renewed.or(seen), probed_at }
+        let renewed = before.and_then(|before| before.renewed.clone());
+        let mut health = Self { heartbeat, has_condition, renewed, probed_at };
+        health.observe_lease(lease.and_then(renew_time), now);
+        health
+    }
+
+    /// Compares the [`renew_time`] of the lease with the last observation.
+    pub fn observe_lease(&mut self, renewed: Option<&MicroTime>, now: SimTime) {
+        let Some(renewed) = renewed else { return };
+        if self.renewed.as_ref().is_none_or(|seen| seen.0 < renewed.0) {
+            self.probed_at = now;
+        }
+        self.renewed = Some(renewed.clone());
     }
 
     /// Whether the node has been silent for too long.

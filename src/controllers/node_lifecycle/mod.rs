@@ -10,9 +10,10 @@ pub mod health;
 pub mod taints;
 pub mod zones;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use indexmap::IndexMap;
 use serde_json::json;
 
 use podlab_client::{
@@ -22,10 +23,11 @@ use podlab_client::{
 use podlab_engine::{SimDuration, SimTime};
 use podlab_model::coordination::Lease;
 use podlab_model::core::{Node, ObjectReference, Taint};
+use podlab_model::metav1::MicroTime;
 use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, time};
 
-use health::{Health, Readiness, readiness};
+use health::{Health, Readiness, readiness, renew_time};
 use taints::{NoExecuteTaint, has_no_execute, no_execute_key, other_key};
 use zones::{Disruption, Turn, Zone, zone_of};
 
@@ -44,7 +46,10 @@ const POD: u64 = 3;
 
 #[derive(Clone, Debug, Default)]
 pub struct NodeLifecycleController {
-    nodes: BTreeMap<Arc<str>, NodeState>,
+    nodes: IndexMap<Arc<str>, NodeState>,
+    /// The nodes that the next check must read: changed ones, and those that were not ready or had a taint to lose.
+    /// For all others the lease is enough.
+    unsettled: BTreeSet<Arc<str>>,
     zones: BTreeMap<String, Zone>,
     started: bool,
 }
@@ -52,8 +57,12 @@ pub struct NodeLifecycleController {
 #[derive(Clone, Debug)]
 struct NodeState {
     /// Kept for events about a deleted node.
-    reference: ObjectReference,
+    reference: Arc<ObjectReference>,
     zone: String,
+    /// Whether it has the label [`EXCLUDED`].
+    is_excluded: bool,
+    /// As in the cached lease.
+    renew_time: Option<MicroTime>,
     health: Health,
     /// The reason of an event that is to be recorded.
     event: Option<&'static str>,
@@ -84,16 +93,25 @@ impl Controller for NodeLifecycleController {
     }
 
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
-        if delta.object().kind() != Kind::Node {
+        let object = delta.object();
+        if let Some(lease) = object.get::<Lease>()
+            && object.namespace() == LEASES
+            && let Some(state) = self.nodes.get_mut(object.name())
+        {
+            state.renew_time = renew_time(lease).filter(|_| !delta.is_removal()).cloned();
+        }
+        if object.kind() != Kind::Node {
             return;
         }
+        self.unsettled.insert(object.name().into());
         if !self.started {
             // The first check happens at once.
             self.started = true;
+            self.unsettled.extend(caches.all::<Node>().map(|node| Arc::from(node.metadata.name())));
             self.monitor(caches, enqueue);
         }
         if !delta.is_removal() {
-            enqueue.add(delta.object().key());
+            enqueue.add(object.key());
         }
     }
 
@@ -117,10 +135,10 @@ impl Controller for NodeLifecycleController {
             let what = if reason == "RegisteredNode" { "Registered Node" } else { "Removing Node" };
             let way = if reason == "RegisteredNode" { "in" } else { "from" };
             let text = format!("Node {0} event: {what} {0} {way} Controller", key.name);
-            recorder.event_about(ctx, state.reference.clone(), EventType::Normal, reason, text);
+            recorder.event_about(ctx, (*state.reference).clone(), EventType::Normal, reason, text);
         }
         let Some(node) = caches.get::<Node>("", &key.name) else {
-            self.nodes.remove(&key.name);
+            self.nodes.swap_remove(&key.name);
             return Plan::none();
         };
         if state.overdue
@@ -152,7 +170,7 @@ impl Controller for NodeLifecycleController {
                 state.overdue = false;
                 if state.was_ready {
                     let text = format!("Node {} status is now: NodeNotReady", key.name);
-                    recorder.event_about(ctx, state.reference.clone(), EventType::Normal, "NodeNotReady", text);
+                    recorder.event_about(ctx, (*state.reference).clone(), EventType::Normal, "NodeNotReady", text);
                     state.mark_pods = true;
                 }
                 Verdict::Continue
@@ -189,18 +207,24 @@ impl NodeLifecycleController {
     }
 
     fn monitor(&mut self, caches: &Caches, enqueue: &mut Enqueue) {
-        for (name, state) in &mut self.nodes {
-            if caches.get::<Node>("", name).is_none() {
+        let mut counts = self.check_leases(enqueue.now);
+        let unsettled = std::mem::take(&mut self.unsettled);
+        for name in unsettled.iter().filter(|name| caches.get::<Node>("", name).is_none()) {
+            if let Some(state) = self.nodes.get_mut(name) {
                 state.event = Some("RemovingNode");
-                enqueue.add(ObjectKey::new(Kind::Node, "", Arc::clone(name)));
+                enqueue.add(node_key(name));
+                self.unsettled.insert(Arc::clone(name));
             }
         }
-        let mut counts: BTreeMap<String, (usize, usize)> = BTreeMap::new();
-        for node in caches.all::<Node>() {
+        for name in unsettled {
+            let Some(node) = caches.get::<Node>("", &name) else { continue };
             let ready = self.check_node(node, caches, enqueue);
-            if node.metadata.label(EXCLUDED).is_none() {
-                let count = counts.entry(zone_of(node)).or_default();
-                if ready { count.0 += 1 } else { count.1 += 1 }
+            let state = &self.nodes[&name];
+            if !state.is_excluded {
+                zones::count_node(&mut counts, &state.zone, ready);
+            }
+            if !ready || state.no_execute != NoExecuteTaint::Unchanged {
+                self.unsettled.insert(name);
             }
         }
         match zones::handle_disruption(&mut self.zones, &counts, enqueue.now) {
@@ -214,6 +238,23 @@ impl NodeLifecycleController {
         }
     }
 
+    /// Checks the settled nodes, and counts by zone those that stay so.
+    fn check_leases(&mut self, now: SimTime) -> BTreeMap<String, (usize, usize)> {
+        let mut counts = BTreeMap::new();
+        for (name, state) in &mut self.nodes {
+            if self.unsettled.contains(name) {
+                continue;
+            }
+            state.health.observe_lease(state.renew_time.as_ref(), now);
+            if state.health.is_overdue(now) || state.mark_pods {
+                self.unsettled.insert(Arc::clone(name));
+            } else if !state.is_excluded {
+                zones::count_node(&mut counts, &state.zone, true);
+            }
+        }
+        counts
+    }
+
     /// Checks one node and returns whether it is ready.
     fn check_node(&mut self, node: &Arc<Node>, caches: &Caches, enqueue: &mut Enqueue) -> bool {
         let now = enqueue.now;
@@ -224,8 +265,10 @@ impl NodeLifecycleController {
         let is_new = before.is_none();
         if is_new {
             let state = NodeState {
-                reference: about(node),
-                zone: zone_of(node),
+                reference: Arc::new(about(node)),
+                zone: String::new(),
+                is_excluded: false,
+                renew_time: None,
                 health: health.clone(),
                 event: Some("RegisteredNode"),
                 overdue: false,
@@ -238,6 +281,8 @@ impl NodeLifecycleController {
         let Some(state) = self.nodes.get_mut(&name) else { return false };
         state.health = health;
         state.zone = zone_of(node);
+        state.is_excluded = node.metadata.label(EXCLUDED).is_some();
+        state.renew_time = lease.and_then(renew_time).cloned();
         state.overdue = state.health.is_overdue(now) && health::with_unknown_conditions(node, now).is_some();
         let current = if state.overdue { Readiness::Unknown } else { readiness(node) };
         if is_new || state.overdue || state.mark_pods {

@@ -146,6 +146,15 @@ pub enum Disruption {
     Ends,
 }
 
+/// Adds a node to the numbers of ready and not ready nodes of its zone.
+pub fn count_node(counts: &mut BTreeMap<String, (usize, usize)>, zone: &str, is_ready: bool) {
+    let (ready, not_ready) = match counts.get_mut(zone) {
+        Some(count) => count,
+        None => counts.entry(zone.to_owned()).or_default(),
+    };
+    if is_ready { *ready += 1 } else { *not_ready += 1 }
+}
+
 /// Updates the states of all zones from the numbers of ready and not ready nodes. Source: `handleDisruption`.
 pub fn handle_disruption(
     zones: &mut BTreeMap<String, Zone>,
