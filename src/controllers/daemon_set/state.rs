@@ -30,8 +30,8 @@ pub struct DaemonSetState {
     /// The hash of the current revision.
     pub hash: String,
     /// All nodes, including deleted ones that still have a Pod.
-    nodes: BTreeMap<Arc<str>, NodePods>,
-    pub(super) groups: NodeGroups,
+    nodes: Arc<BTreeMap<Arc<str>, NodePods>>,
+    pub(super) groups: Arc<NodeGroups>,
     /// The number of Pods of each revision, by its hash.
     revisions: BTreeMap<String, usize>,
     /// The nodes to read again, each with the names of Pods that may have come to it.
@@ -124,15 +124,16 @@ impl DaemonSetState {
         pods.sort_by_key(|pod| pod.metadata.created_at());
         let fit = caches.get::<Node>("", &name).map_or(NodeFit::ShouldNotRun, |node| node::fit(&self.set, node));
         let groups = self.groups_of(fit, &pods);
-        let (old_pods, old_groups) = self.nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
-        self.groups.move_node(&name, &old_groups, &groups);
+        let nodes = Arc::make_mut(&mut self.nodes);
+        let (old_pods, old_groups) = nodes.remove(&name).map(|old| (old.pods, old.groups)).unwrap_or_default();
+        Arc::make_mut(&mut self.groups).move_node(&name, &old_groups, &groups);
         for hash in pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.entry(hash.to_owned()).or_default() += 1;
         }
         for hash in old_pods.iter().filter_map(|pod| pod.metadata.label(REVISION_LABEL)) {
             *self.revisions.get_mut(hash).expect("a known Pod was counted") -= 1;
         }
-        self.nodes.insert(name, NodePods { fit, pods, groups });
+        nodes.insert(name, NodePods { fit, pods, groups });
     }
 
     fn groups_of(&self, fit: NodeFit, pods: &[Arc<Pod>]) -> Vec<Group> {

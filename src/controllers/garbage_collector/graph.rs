@@ -5,6 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
+use indexmap::IndexMap;
+
 use crate::rest_mapper::preferred_kind;
 use podlab_client::{Caches, Delta};
 use podlab_model::apiextensions::CustomResourceDefinition;
@@ -18,10 +20,11 @@ pub const FOREGROUND: &str = "foregroundDeletion";
 /// The finalizer of an owner whose dependents are to be orphaned.
 pub const ORPHAN: &str = "orphan";
 
+/// Clones share the large tables until they change.
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
-    nodes: BTreeMap<Arc<str>, ObjectKey>,
-    dependents: BTreeMap<Arc<str>, BTreeSet<ObjectKey>>,
+    nodes: Arc<IndexMap<Arc<str>, ObjectKey>>,
+    dependents: Arc<IndexMap<Arc<str>, Arc<BTreeSet<ObjectKey>>>>,
     absent: VecDeque<Arc<str>>,
     /// The kinds of CustomResourceDefinitions, by the name of the definition.
     declared: BTreeMap<Arc<str>, Kind>,
@@ -49,17 +52,26 @@ impl Graph {
     }
 
     pub fn add(&mut self, object: &Object) {
-        let (meta, key) = (object.meta(), object.key());
+        let (meta, key) = (object.meta(), self.key_of(object));
         self.absent.retain(|uid| **uid != *meta.uid());
         for owner in meta.owners() {
-            self.dependents.entry(owner.uid.as_str().into()).or_default().insert(key.clone());
+            let dependents = Arc::make_mut(&mut self.dependents).entry(owner.uid.as_str().into()).or_default();
+            Arc::make_mut(dependents).insert(key.clone());
         }
-        self.nodes.insert(meta.uid().into(), key);
+        Arc::make_mut(&mut self.nodes).insert(meta.uid().into(), key);
+    }
+
+    /// Shares the text of the namespace with the previous object, which mostly has the same.
+    fn key_of(&self, object: &Object) -> ObjectKey {
+        match self.nodes.last().filter(|(_, last)| *last.namespace == *object.namespace()) {
+            Some((_, last)) => ObjectKey::new(object.kind(), Arc::clone(&last.namespace), object.name()),
+            None => object.key(),
+        }
     }
 
     pub fn remove(&mut self, object: &Object) {
         let (meta, key) = (object.meta(), object.key());
-        self.nodes.remove(meta.uid());
+        Arc::make_mut(&mut self.nodes).swap_remove(meta.uid());
         if self.dependents.contains_key(meta.uid()) {
             self.add_absent(meta.uid().into());
         }
@@ -73,10 +85,11 @@ impl Graph {
 
     fn forget_owners(&mut self, meta: &ObjectMeta, key: &ObjectKey) {
         for owner in meta.owners() {
-            if let Some(dependents) = self.dependents.get_mut(owner.uid.as_str()) {
-                dependents.remove(key);
+            let by_owner = Arc::make_mut(&mut self.dependents);
+            if let Some(dependents) = by_owner.get_mut(owner.uid.as_str()) {
+                Arc::make_mut(dependents).remove(key);
                 if dependents.is_empty() {
-                    self.dependents.remove(owner.uid.as_str());
+                    by_owner.swap_remove(owner.uid.as_str());
                 }
             }
         }
@@ -102,7 +115,7 @@ impl Graph {
     }
 
     pub fn dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> {
-        self.dependents.get(uid).into_iter().flatten()
+        self.dependents.get(uid).into_iter().flat_map(|keys| keys.iter())
     }
 
     /// The dependents that block the foreground deletion of an owner.
