@@ -13,6 +13,11 @@ use podlab_model::meta::controller_reference;
 use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
 
+#[must_use]
+pub fn controller_uid(meta: &ObjectMeta) -> Option<&str> {
+    meta.controller().map(|owner| owner.uid.as_str())
+}
+
 /// Objects of one kind without a controller, by namespace.
 #[derive(Clone, Debug, Default)]
 pub struct Orphans(BTreeMap<Arc<str>, BTreeSet<Arc<str>>>);

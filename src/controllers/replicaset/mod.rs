@@ -19,7 +19,9 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_model::apps::ReplicaSet;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector};
 
-use super::controller_ref::{ClaimedObjects, Orphans, claim_objects, owner_check_verdict, patch_verdict};
+use super::controller_ref::{
+    ClaimedObjects, Orphans, claim_objects, controller_uid, owner_check_verdict, patch_verdict,
+};
 use super::expectations::Expectations;
 use super::pod_control::PodControl;
 use super::pod_template::PodTemplate;
@@ -83,10 +85,7 @@ impl Controller for ReplicaSetController {
             self.expectations.forget(key);
             return Plan::none();
         };
-        let Ok(selector) = Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector)) else {
-            return Plan::none();
-        };
-        let pod_counts = self.pod_counters.count(&rs, &selector, caches);
+        let Some((pod_counts, selector)) = self.pod_counters.count(&rs, caches) else { return Plan::none() };
         let mut counts = pod_counts.counts;
         let mut ours = ClaimedObjects::default();
         if self.needs_pods(&rs, &selector, &pod_counts, caches) {
@@ -183,14 +182,14 @@ impl ReplicaSetController {
                 None => enqueue_matching(flavor, pod, caches, enqueue),
             },
             (Some(old), Some(pod)) => {
-                let owner = |pod: &Pod| pod.metadata.controller().map(|owner| owner.uid.clone());
-                let moved = owner(old) != owner(pod);
+                let controller = controller_uid(&pod.metadata);
+                let moved = controller_uid(&old.metadata) != controller;
                 if moved && let Some(key) = owner_of(old) {
                     enqueue.add(key);
                 }
-                match owner_of(pod) {
-                    Some(key) => enqueue_owner(flavor, old, pod, key, caches, enqueue),
-                    None if moved || old.metadata.labels != pod.metadata.labels => {
+                match owner(flavor, pod, caches) {
+                    Some(rs) => enqueue_owner(flavor, old, pod, &rs, enqueue),
+                    None if controller.is_none() && (moved || old.metadata.labels != pod.metadata.labels) => {
                         enqueue_matching(flavor, pod, caches, enqueue);
                     }
                     None => {}
@@ -212,15 +211,19 @@ fn key_of(flavor: Flavor, rs: &ReplicaSet) -> ObjectKey {
 }
 
 /// The ReplicaSet that controls a Pod, if the cached one has the same UID.
-fn owner_key(flavor: Flavor, pod: &Pod, caches: &Caches) -> Option<ObjectKey> {
+fn owner(flavor: Flavor, pod: &Pod, caches: &Caches) -> Option<Arc<ReplicaSet>> {
     let owner = pod.metadata.controller().filter(|owner| owner.kind == flavor.kind().name())?;
     let rs = flavor.get(caches, pod.metadata.namespace(), &owner.name)?;
-    (rs.metadata.uid() == owner.uid).then(|| key_of(flavor, &rs))
+    (rs.metadata.uid() == owner.uid).then_some(rs)
 }
 
-fn enqueue_owner(flavor: Flavor, old: &Pod, pod: &Pod, key: ObjectKey, caches: &Caches, enqueue: &mut Enqueue) {
-    let rs = flavor.get(caches, &key.namespace, &key.name);
-    let min_ready = rs.and_then(|rs| rs.spec.as_ref()?.min_ready_seconds).unwrap_or(0);
+fn owner_key(flavor: Flavor, pod: &Pod, caches: &Caches) -> Option<ObjectKey> {
+    owner(flavor, pod, caches).map(|rs| key_of(flavor, &rs))
+}
+
+fn enqueue_owner(flavor: Flavor, old: &Pod, pod: &Pod, rs: &ReplicaSet, enqueue: &mut Enqueue) {
+    let key = key_of(flavor, rs);
+    let min_ready = rs.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
     if min_ready > 0 && !old.is_ready() && pod.is_ready() {
         // One more second, since timestamps are cut to whole ones.
         let delay = SimDuration::from_secs(u64::from(min_ready.unsigned_abs()) + 1);

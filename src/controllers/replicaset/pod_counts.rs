@@ -1,25 +1,29 @@
 //! Counts the Pods of each ReplicaSet incrementally. With thousands of Pods, a full count after every change would
 //! take most of the run time. The result is the same.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use indexmap::IndexMap;
+
 use podlab_client::{Caches, Delta};
-use podlab_model::apps::ReplicaSet;
+use podlab_model::apps::{ReplicaSet, ReplicaSetSpec};
 use podlab_model::{Meta, Pod, Selector};
 
 use super::status::Counts;
+use crate::controller_ref::controller_uid;
 
+/// By the UID of the ReplicaSet.
 #[derive(Clone, Debug, Default)]
-pub struct PodCounters(BTreeMap<Arc<str>, PodCounter>);
+pub struct PodCounters(IndexMap<Arc<str>, Arc<PodCounter>>);
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 struct PodCounter {
-    /// The generation of the ReplicaSet that was used; another one may have another selector or template.
-    generation: Option<i64>,
-    entries: BTreeMap<Arc<str>, Entry>,
-    /// Pods that have changed since the last count.
-    dirty: BTreeSet<Arc<str>>,
+    namespace: Arc<str>,
+    /// The spec of the ReplicaSet that was used; another one may have another selector or template.
+    spec: Option<Arc<ReplicaSetSpec>>,
+    selector: Arc<Selector>,
+    /// By the name of the Pod.
+    entries: IndexMap<Arc<str>, Entry>,
     count: PodCounts,
 }
 
@@ -44,48 +48,87 @@ pub struct PodCounts {
 
 impl PodCounters {
     pub fn observe(&mut self, delta: &Delta) {
-        for object in delta.old.iter().chain(&delta.new) {
-            if let Some(owner) = object.meta().controller()
-                && let Some(counter) = self.0.get_mut(owner.uid.as_str())
-            {
-                counter.dirty.insert(object.name().into());
-            }
+        if self.0.is_empty() {
+            return;
+        }
+        let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref()?.get::<Pod>());
+        if let Some(old) = old
+            && new.is_none_or(|new| controller_uid(&new.metadata) != controller_uid(&old.metadata))
+            && let Some(counter) = self.counter_of(old)
+        {
+            counter.remove(old);
+        }
+        if let Some(new) = new
+            && let Some(counter) = self.counter_of(new)
+        {
+            counter.set(new);
         }
     }
 
     pub fn forget(&mut self, uid: &str) {
-        self.0.remove(uid);
+        self.0.swap_remove(uid);
     }
 
-    pub fn count(&mut self, rs: &ReplicaSet, selector: &Selector, caches: &Caches) -> PodCounts {
-        let uid = rs.metadata.uid();
-        if self.0.get(uid).is_none_or(|counter| counter.generation != rs.metadata.generation) {
-            let all = caches.controlled_by::<Pod>(uid).map(|pod| pod.metadata.name().into()).collect();
-            let generation = rs.metadata.generation;
-            self.0.insert(uid.into(), PodCounter { generation, dirty: all, ..PodCounter::default() });
+    /// The counts of a ReplicaSet with its selector; `None` if that is invalid.
+    pub fn count(&mut self, rs: &ReplicaSet, caches: &Caches) -> Option<(PodCounts, Arc<Selector>)> {
+        let counter = match self.0.get(rs.metadata.uid()).filter(|counter| counter.has_spec_of(rs)) {
+            Some(counter) => Arc::clone(counter),
+            None => {
+                let counter = Arc::new(PodCounter::new(rs, caches)?);
+                self.0.insert(rs.metadata.uid().into(), Arc::clone(&counter));
+                counter
+            }
+        };
+        Some((counter.count, Arc::clone(&counter.selector)))
+    }
+
+    fn counter_of(&mut self, pod: &Pod) -> Option<&mut PodCounter> {
+        let counter = self.0.get_mut(controller_uid(&pod.metadata)?)?;
+        (*counter.namespace == *pod.metadata.namespace()).then(|| Arc::make_mut(counter))
+    }
+}
+
+impl PodCounter {
+    fn new(rs: &ReplicaSet, caches: &Caches) -> Option<Self> {
+        let namespace = rs.metadata.namespace();
+        let mut counter = Self {
+            namespace: namespace.into(),
+            spec: rs.spec.clone(),
+            selector: Arc::new(Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector)).ok()?),
+            entries: IndexMap::new(),
+            count: PodCounts::default(),
+        };
+        for pod in caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.metadata.namespace() == namespace) {
+            counter.set(pod);
         }
-        let counter = self.0.get_mut(uid).expect("inserted above");
-        for name in std::mem::take(&mut counter.dirty) {
-            let pod = caches.get::<Pod>(rs.metadata.namespace(), &name);
-            let mine = pod.filter(|pod| pod.metadata.controller().is_some_and(|owner| owner.uid == uid));
-            let entry = mine.map(|pod| Entry::of(pod, rs, selector));
-            let before = match (counter.entries.get_mut(&name), entry) {
-                (Some(known), Some(entry)) => Some(std::mem::replace(known, entry)),
-                (None, Some(entry)) => counter.entries.insert(name, entry),
-                (_, None) => counter.entries.remove(&name),
-            };
-            before.into_iter().for_each(|before| counter.count.add(before, -1));
-            entry.into_iter().for_each(|entry| counter.count.add(entry, 1));
+        Some(counter)
+    }
+
+    fn has_spec_of(&self, rs: &ReplicaSet) -> bool {
+        self.spec.as_ref().zip(rs.spec.as_ref()).is_some_and(|(own, other)| Arc::ptr_eq(own, other) || own == other)
+    }
+
+    fn set(&mut self, pod: &Pod) {
+        let entry = Entry::of(pod, self.spec.as_deref(), &self.selector);
+        match self.entries.get_mut(pod.metadata.name()) {
+            Some(known) => self.count.add(std::mem::replace(known, entry), -1),
+            None => _ = self.entries.insert(pod.metadata.name().into(), entry),
         }
-        counter.count
+        self.count.add(entry, 1);
+    }
+
+    fn remove(&mut self, pod: &Pod) {
+        if let Some(entry) = self.entries.swap_remove(pod.metadata.name()) {
+            self.count.add(entry, -1);
+        }
     }
 }
 
 impl Entry {
-    fn of(pod: &Pod, rs: &ReplicaSet, selector: &Selector) -> Self {
+    fn of(pod: &Pod, spec: Option<&ReplicaSetSpec>, selector: &Selector) -> Self {
         let selected = selector.matches(pod.metadata.label_map());
         let active = pod.is_active();
-        let template = rs.spec.as_ref().and_then(|spec| spec.template.as_ref()?.metadata.as_ref());
+        let template = spec.and_then(|spec| spec.template.as_ref()?.metadata.as_ref());
         let mut labels = template.iter().flat_map(|metadata| metadata.labels.iter().flatten());
         Self {
             active: active && selected,
