@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use podlab_model::Meta;
-use podlab_model::apps::Deployment;
+use podlab_model::apps::{Deployment, DeploymentStatus};
 
 use super::conditions::{self, PROGRESSING, condition, progress_reason, reason};
 use super::recreate::{self, Phase};
@@ -40,8 +40,8 @@ pub fn decide(view: &View, old_pods: bool) -> Decision {
         if bounds::is_rolling(&view.deployment) { rolling_update(&mut view) } else { recreate(&view, old_pods) };
     let waits = rollout.is_empty();
     steps.extend(rollout);
-    let status = view.deployment.status.clone().unwrap_or_default();
-    if waits && is_complete(&view.deployment, &status) {
+    let nothing = DeploymentStatus::default();
+    if waits && is_complete(&view.deployment, view.deployment.status.as_ref().unwrap_or(&nothing)) {
         steps.extend(rolling::surplus_history(&view));
     }
     Decision { steps, finish: Finish::Rollout }

@@ -15,6 +15,7 @@ pub mod bounds;
 pub mod conditions;
 pub mod decision;
 pub mod hash;
+mod parsed_spec;
 pub mod recreate;
 pub mod replica_sets;
 pub mod revision;
@@ -28,14 +29,19 @@ mod sync;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use indexmap::IndexMap;
+
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource, Verb, Verdict,
 };
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::metav1::LabelSelector;
-use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource, Selector};
+use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
 
-use super::controller_ref::{Orphans, claim_objects, enqueue_adopters, owner_check_verdict, patch_verdict};
+use super::controller_ref::{
+    Orphans, claim_objects, controller_uid, enqueue_adopters, owner_check_verdict, patch_verdict,
+};
+use parsed_spec::ParsedSpec;
 use replica_sets::View;
 pub use rollout_status::rollout_status;
 use sync::Sync;
@@ -47,6 +53,7 @@ const CLAIM: u64 = 2;
 #[derive(Clone, Debug, Default)]
 pub struct DeploymentController {
     orphans: Orphans,
+    specs: IndexMap<ObjectKey, ParsedSpec>,
     syncs: BTreeMap<ObjectKey, Sync>,
 }
 
@@ -72,22 +79,27 @@ impl Controller for DeploymentController {
     }
 
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(deployment) = caches.get::<Deployment>(&key.namespace, &key.name) else { return Plan::none() };
+        let Some(deployment) = caches.get::<Deployment>(&key.namespace, &key.name) else {
+            self.specs.swap_remove(key);
+            return Plan::none();
+        };
         let Some(spec) = &deployment.spec else { return Plan::none() };
         if spec.selector == LabelSelector::default() {
             return selects_all(deployment, recorder, ctx);
         }
-        let Ok(selector) = Selector::from_typed(Some(&spec.selector)) else { return Plan::none() };
+        let parsed = self.specs.entry(key.clone()).or_insert_with(|| ParsedSpec::new(spec));
+        parsed.update(spec);
+        let Some(selector) = &parsed.selector else { return Plan::none() };
         let owned = caches.controlled_by::<ReplicaSet>(deployment.metadata.uid());
         let orphans = self.orphans.in_namespace::<ReplicaSet>(&key.namespace, caches);
-        let claim = claim_objects(&deployment.metadata, &selector, owned, orphans);
+        let claim = claim_objects(&deployment.metadata, selector, owned, orphans);
         let tagged = |tag| move |request| Call { request, tag };
         let plan = Plan::none()
             .stage(
                 claim.owner_check(Kind::Deployment, &deployment.metadata, ctx).into_iter().map(tagged(CHECK)).collect(),
             )
             .stage(claim.patches(Kind::Deployment, &deployment.metadata, ctx).into_iter().map(tagged(CLAIM)).collect());
-        let view = View::new(Arc::clone(deployment), claim.claimed, ctx.now);
+        let view = View::split_by(Arc::clone(deployment), claim.claimed, ctx.now, |rs| parsed.is_new(rs));
         let old_pods = has_old_pods(&view, caches);
         let decision = decision::decide(&view, old_pods);
         let mut sync = Sync::new(view, decision);
@@ -155,8 +167,7 @@ fn key_of(deployment: &Deployment) -> ObjectKey {
 
 fn on_replica_set(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let (old, new) = (delta.old.as_ref().and_then(ReplicaSet::of), delta.new.as_ref().and_then(ReplicaSet::of));
-    let owner_uid = |rs: &&Arc<ReplicaSet>| rs.metadata.controller().map(|owner| owner.uid.clone());
-    let moved = old.map(|rs| owner_uid(&rs)) != new.map(|rs| owner_uid(&rs));
+    let moved = old.map(|rs| controller_uid(&rs.metadata)) != new.map(|rs| controller_uid(&rs.metadata));
     if moved && let Some(deployment) = old.and_then(|rs| owner(rs, caches)) {
         enqueue.add(key_of(deployment));
     }

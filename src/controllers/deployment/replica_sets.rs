@@ -7,6 +7,7 @@ use std::sync::Arc;
 use podlab_engine::SimTime;
 use podlab_model::Meta;
 use podlab_model::apps::{Deployment, ReplicaSet, ReplicaSetStatus};
+use podlab_model::core::PodTemplateSpec;
 
 use super::hash::same_template;
 
@@ -25,15 +26,21 @@ pub struct View {
 impl View {
     /// Finds the new one among the ReplicaSets of `deployment`.
     #[must_use]
-    pub fn new(deployment: Arc<Deployment>, mut replica_sets: Vec<Arc<ReplicaSet>>, now: SimTime) -> Self {
+    pub fn new(deployment: Arc<Deployment>, replica_sets: Vec<Arc<ReplicaSet>>, now: SimTime) -> Self {
+        let spec = deployment.spec.clone();
+        let is_new = |rs: &ReplicaSet| spec.as_ref().is_some_and(|spec| has_template(rs, &spec.template));
+        Self::split_by(deployment, replica_sets, now, is_new)
+    }
+
+    pub(super) fn split_by(
+        deployment: Arc<Deployment>,
+        mut replica_sets: Vec<Arc<ReplicaSet>>,
+        now: SimTime,
+        mut is_new: impl FnMut(&ReplicaSet) -> bool,
+    ) -> Self {
         replica_sets.sort_by(|one, two| by_creation(one, two));
-        let template = deployment.spec.as_ref().map(|spec| &spec.template);
-        let is_new = |rs: &Arc<ReplicaSet>| {
-            let own = rs.spec.as_ref().and_then(|spec| spec.template.as_ref());
-            own.zip(template).is_some_and(|(own, template)| same_template(own, template))
-        };
         // After a hash collision several can match; then the oldest one counts.
-        let new = replica_sets.iter().position(is_new).map(|index| replica_sets.remove(index));
+        let new = replica_sets.iter().position(|rs| is_new(rs)).map(|index| replica_sets.remove(index));
         Self { deployment, new, old: replica_sets, now }
     }
 
@@ -60,6 +67,10 @@ impl View {
             *mine = Arc::clone(rs);
         }
     }
+}
+
+pub(super) fn has_template(rs: &ReplicaSet, template: &PodTemplateSpec) -> bool {
+    rs.spec.as_ref().and_then(|spec| spec.template.as_ref()).is_some_and(|own| same_template(own, template))
 }
 
 /// Oldest first, then by name.

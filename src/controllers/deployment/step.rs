@@ -41,8 +41,7 @@ impl Step {
 
     #[must_use]
     pub fn write(deployment: &Deployment, status: DeploymentStatus) -> Self {
-        let mut deployment = deployment.clone();
-        deployment.status = Some(status);
-        Self::Write(Arc::new(deployment))
+        let (metadata, spec) = (deployment.metadata.clone(), deployment.spec.clone());
+        Self::Write(Arc::new(Deployment { metadata, spec, status: Some(status) }))
     }
 }
