@@ -113,7 +113,7 @@ impl ControllerManager {
 
     /// Lets controllers reconcile, once all caches are filled.
     fn work(&mut self, ctx: &mut Ctx<'_>) {
-        if self.leads() && self.caches.have_synced() {
+        if self.leads() && self.runners.iter().any(Runner::has_work) && self.caches.have_synced() {
             for runner in self.runners.iter_mut().filter(|runner| runner.has_work()) {
                 runner.work(&self.caches, ctx);
             }
@@ -133,11 +133,11 @@ impl ControllerManager {
     /// Starts and stops the informers of custom kinds, if a controller wants them. Source:
     /// `(*GarbageCollector).Sync`, which finds new kinds by discovery every 30 seconds.
     fn watch_declared(&mut self, deltas: &[Delta], ctx: &mut Ctx<'_>) {
-        if !self.runners.iter().any(|runner| runner.controller().watches_custom()) {
-            return;
-        }
         for delta in deltas {
             let Some(definition) = CustomResourceDefinition::of(delta.object()) else { continue };
+            if !self.runners.iter().any(|runner| runner.controller().watches_custom()) {
+                return;
+            }
             let Some(kind) = preferred_kind(definition) else { continue };
             if delta.is_removal() {
                 if let Some(mut informer) = self.caches.take(kind) {

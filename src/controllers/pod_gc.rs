@@ -160,7 +160,7 @@ impl PodGarbageCollector {
 
 /// Pods that are being deleted on nodes with the taint [`OUT_OF_SERVICE`].
 fn out_of_service(caches: &Caches) -> Vec<(ObjectKey, Option<(&'static str, &'static str)>)> {
-    let is_down = |node: &&Arc<Node>| !node.is_ready() && node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE);
+    let is_down = |node: &&Arc<Node>| node.taints().iter().any(|taint| taint.key == OUT_OF_SERVICE) && !node.is_ready();
     let pods = caches.all::<Node>().filter(is_down).flat_map(|node| caches.pods_on(node.metadata.name()));
     let key = |pod: &Arc<Pod>| ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name());
     pods.filter(|pod| pod.metadata.is_terminating()).map(|pod| (key(pod), None)).collect()

@@ -99,8 +99,9 @@ impl Controller for TaintEvictionController {
         }
         let Some(pod) = new.or(old).and_then(|object| object.get::<Pod>()) else { return };
         let before = old.and_then(|object| object.get::<Pod>()).filter(|_| new.is_some());
-        let moved =
-            before.is_none_or(|old| old.node_name() != pod.node_name() || old.spec.tolerations != pod.spec.tolerations);
+        let same_tolerations =
+            |old: &Pod| Arc::ptr_eq(&old.spec, &pod.spec) || old.spec.tolerations == pod.spec.tolerations;
+        let moved = before.is_none_or(|old| old.node_name() != pod.node_name() || !same_tolerations(old));
         let gone = new.is_none() && self.scheduled.contains_key(&key_of(pod));
         let tainted = || caches.get::<Node>("", pod.node_name()).is_some_and(|node| evicting(node).next().is_some());
         if gone || (moved && new.is_some() && !pod.node_name().is_empty() && tainted()) {
