@@ -71,13 +71,21 @@ impl Bulk for ImageLocality {
             .map(|image| (image, scaled(image, snapshot.len())))
             .collect();
         let containers = containers(context.pod);
-        if share(wanted.iter().map(|(_, counts)| counts).sum(), containers) == 0 {
+        let all: i64 = wanted.iter().map(|(_, counts)| counts).sum();
+        let highest = share(all, containers);
+        if highest == 0 {
             return;
         }
+        // Most nodes have all images or none, which saves the division.
         for (total, node_index) in totals.iter_mut().zip(feasible) {
             let slot = snapshot.slot_at(*node_index);
             let here = wanted.iter().filter(|(image, _)| image.is_on(slot));
-            *total += weight * share(here.map(|(_, counts)| counts).sum(), containers);
+            let score = match here.map(|(_, counts)| counts).sum::<i64>() {
+                0 => 0,
+                sum if sum == all => highest,
+                sum => share(sum, containers),
+            };
+            *total += weight * score;
         }
     }
 }

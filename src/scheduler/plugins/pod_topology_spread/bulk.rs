@@ -24,7 +24,6 @@ struct SoftCounts(Counts, Buffers);
 struct Buffers {
     ignored: Vec<bool>,
     seen: Vec<bool>,
-    parts: Vec<f64>,
     scores: Vec<f64>,
     raw: Vec<i64>,
 }
@@ -171,17 +170,16 @@ impl Buffers {
                 }
                 continue;
             }
-            self.parts.clear();
-            self.parts.extend(tally.counts.iter().map(|held| part(i64::from(*held), constraint, one)));
             for (score, node_index) in scores {
                 let domain = domains.by_node[*node_index] as usize;
                 if domain < domains.len {
-                    *score += self.parts[domain];
+                    *score += part(i64::from(tally.counts[domain]), constraint, one);
                 }
             }
         }
         self.raw.clear();
-        self.raw.extend(self.scores.iter().map(|score| score.round() as i64));
+        // Unlike `round`, this needs no call of a library function.
+        self.raw.extend(self.scores.iter().map(|score| (score + 0.5_f64.copysign(*score)) as i64));
         let ignored = &self.ignored;
         normalize(&mut self.raw, |index| ignored.get(index).copied().unwrap_or(false));
     }
