@@ -6,6 +6,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use indexmap::IndexMap;
+
 use podlab_engine::SimTime;
 
 use super::cycle::{Placement, PluginScores};
@@ -166,11 +168,16 @@ impl Attempt {
     }
 }
 
+/// Namespace and name.
+type PodName = (Arc<str>, Arc<str>);
+
 /// The recent decisions of a scheduler.
 #[derive(Clone, Debug, Default)]
 pub struct Decisions {
-    by_pod: BTreeMap<(Arc<str>, Arc<str>), Decision>,
-    order: VecDeque<(Arc<str>, Arc<str>)>,
+    /// Clones share it until it changes.
+    by_pod: Arc<IndexMap<PodName, Decision>>,
+    /// The index of the Pod that is dropped next. A new one takes its place.
+    oldest: usize,
     /// The names of the Filter plugins, by profile.
     plugins: BTreeMap<Arc<str>, Arc<[&'static str]>>,
 }
@@ -190,29 +197,27 @@ impl Decisions {
 
     #[must_use]
     pub fn get(&self, namespace: &str, name: &str) -> Option<&Decision> {
-        self.by_pod.get(&(namespace.into(), name.into()))
+        self.by_pod.get::<PodName>(&(namespace.into(), name.into()))
     }
 
-    /// With namespace and name.
+    /// With namespace and name, and in their order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str, &Decision)> {
-        self.by_pod.iter().map(|((namespace, name), decision)| (&**namespace, &**name, decision))
+        let mut all: Vec<_> = self.by_pod.iter().collect();
+        all.sort_unstable_by_key(|(name, _)| *name);
+        all.into_iter().map(|((namespace, name), decision)| (&**namespace, &**name, decision))
     }
 
     /// Keeps an attempt, and drops the oldest one if necessary.
     pub fn record(&mut self, namespace: &str, name: &str, attempt: Attempt) {
-        let key: (Arc<str>, Arc<str>) = (namespace.into(), name.into());
-        if !self.by_pod.contains_key(&key) {
-            self.order.push_back(key.clone());
-            if self.order.len() > MAX_PODS
-                && let Some(oldest) = self.order.pop_front()
-            {
-                self.by_pod.remove(&oldest);
-            }
-        }
-        let attempts = &mut self.by_pod.entry(key).or_default().attempts;
+        let by_pod = Arc::make_mut(&mut self.by_pod);
+        let attempts = &mut by_pod.entry((namespace.into(), name.into())).or_default().attempts;
         attempts.push_back(Arc::new(attempt));
         if attempts.len() > MAX_ATTEMPTS {
             attempts.pop_front();
+        }
+        if by_pod.len() > MAX_PODS {
+            by_pod.swap_remove_index(self.oldest);
+            self.oldest = (self.oldest + 1) % MAX_PODS;
         }
     }
 
@@ -271,5 +276,24 @@ impl Decisions {
             totals: placement.totals,
         });
         Attempt { scores, ..self.attempt(at, number, outcome, profile, snapshot, placement.diagnosis) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_latest_pods_are_kept() {
+        let mut decisions = Decisions::default();
+        let outcome = AttemptOutcome::Assigned { node: "node-1".into() };
+        let (profile, snapshot) = (Profile::default_scheduler(), Snapshot::default());
+        let attempt = decisions.attempt(SimTime::ZERO, 1, outcome, &profile, &snapshot, Diagnosis::default());
+        let names: Vec<_> = (0..2 * MAX_PODS + 7).map(|number| format!("{number:05}")).collect();
+        for name in &names {
+            decisions.record("default", name, attempt.clone());
+        }
+        let kept: Vec<_> = decisions.iter().map(|(_, name, _)| name).collect();
+        assert_eq!(kept, names[MAX_PODS + 7..]);
     }
 }

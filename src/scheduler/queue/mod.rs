@@ -14,6 +14,8 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use indexmap::IndexMap;
+
 use podlab_engine::{CauseId, SimDuration, SimTime};
 
 use super::framework::{ClusterEvent, PluginSet, Profiles};
@@ -30,6 +32,8 @@ use backoff::align_to_second;
 const MAX_UNSCHEDULABLE_TIME: SimDuration = SimDuration::from_secs(5 * 60);
 /// Source: `scheduling_queue.go`, `Run`.
 pub const UNSCHEDULABLE_FLUSH_PERIOD: SimDuration = SimDuration::from_secs(30);
+/// An empty queue keeps memory for this many Pods.
+const CAPACITY_KEPT: usize = 64;
 
 type Key = (Rank, u64, Arc<str>);
 type BackoffKey = (SimTime, Key);
@@ -39,7 +43,8 @@ type Group = (u32, PluginSet);
 
 #[derive(Clone, Debug, Default)]
 pub struct SchedulingQueue {
-    pods: BTreeMap<Arc<str>, QueuedPod>,
+    /// By UID.
+    pods: IndexMap<Arc<str>, QueuedPod>,
     active: BTreeSet<Key>,
     backoff: BTreeSet<BackoffKey>,
     unschedulable: BTreeMap<Group, BTreeSet<Arc<str>>>,
@@ -84,7 +89,10 @@ impl SchedulingQueue {
 
     /// The Pod was deleted or bound.
     pub fn remove(&mut self, uid: &str) -> Option<QueuedPod> {
-        let pod = self.pods.remove(uid)?;
+        let pod = self.pods.swap_remove(uid)?;
+        if self.pods.is_empty() {
+            self.pods.shrink_to(CAPACITY_KEPT);
+        }
         match pod.subqueue {
             Subqueue::Active => self.active.remove(&pod.key()),
             Subqueue::Backoff | Subqueue::ErrorBackoff => self.backoff.remove(&(pod.backoff_until, pod.key())),
@@ -115,7 +123,7 @@ impl SchedulingQueue {
     /// Whether [`pop`](Self::pop) would return a Pod.
     #[must_use]
     pub fn is_ready(&self) -> bool {
-        self.next().is_some()
+        !self.active.is_empty() || self.next().is_some()
     }
 
     /// Puts a Pod back after an unsuccessful attempt. If no plugin rejected it, no event can help, so it is tried
@@ -194,7 +202,6 @@ impl SchedulingQueue {
         self.pods.get(uid)
     }
 
-    /// By UID.
     pub fn iter(&self) -> impl Iterator<Item = &QueuedPod> {
         self.pods.values()
     }
