@@ -3,8 +3,9 @@
 //!
 //! Models `pkg/scheduler/backend/cache/cache.go`. Assumed Pods never expire, as with upstream's default.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
+
+use indexmap::IndexMap;
 
 use super::pod_info::PodInfo;
 use super::snapshot::Snapshot;
@@ -13,7 +14,8 @@ use super::snapshot::Snapshot;
 #[derive(Clone, Debug, Default)]
 pub struct Cache {
     pub snapshot: Snapshot,
-    pods: BTreeMap<Arc<str>, Counted>,
+    /// By UID. Clones share it until it changes.
+    pods: Arc<IndexMap<Arc<str>, Counted>>,
 }
 
 #[derive(Clone, Debug)]
@@ -31,7 +33,7 @@ impl Cache {
 
     /// Counts a Pod that the API shows on its node.
     pub fn confirm(&mut self, pod: Arc<PodInfo>) {
-        if let Some(counted) = self.pods.get_mut(&pod.uid)
+        if let Some(counted) = Arc::make_mut(&mut self.pods).get_mut(&pod.uid)
             && *counted.node == *pod.pod.node_name()
         {
             counted.is_assumed = false;
@@ -63,10 +65,10 @@ impl Cache {
         self.pods.get(uid).is_some_and(|counted| counted.is_assumed)
     }
 
-    /// A Pod that is bound in the API.
+    /// A Pod that counts on a node, and whether it is only assumed.
     #[must_use]
-    pub fn confirmed(&self, uid: &str) -> Option<&Arc<PodInfo>> {
-        self.pods.get(uid).filter(|counted| !counted.is_assumed).map(|counted| &counted.info)
+    pub fn get(&self, uid: &str) -> Option<(&Arc<PodInfo>, bool)> {
+        self.pods.get(uid).map(|counted| (&counted.info, counted.is_assumed))
     }
 
     #[must_use]
@@ -81,12 +83,12 @@ impl Cache {
 
     fn count(&mut self, pod: Arc<PodInfo>, node: &Arc<str>, is_assumed: bool) {
         let counted = Counted { node: Arc::clone(node), info: Arc::clone(&pod), is_assumed };
-        self.pods.insert(Arc::clone(&pod.uid), counted);
+        Arc::make_mut(&mut self.pods).insert(Arc::clone(&pod.uid), counted);
         self.snapshot.add_pod(node, pod);
     }
 
     fn discount(&mut self, uid: &str) {
-        if let Some(counted) = self.pods.remove(uid) {
+        if let Some(counted) = Arc::make_mut(&mut self.pods).swap_remove(uid) {
             self.snapshot.remove_pod(&counted.node, uid);
         }
     }

@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use podlab_client::{Ctx, Delta};
+use podlab_model::apps::ReplicaSet;
 use podlab_model::core::{ContainerImage, Node, PodSpec};
 use podlab_model::{Kind, Meta, Object, Pod};
 
@@ -27,6 +28,7 @@ impl Scheduler {
                 Some(object) => self.cache.snapshot.budgets.set(object),
                 None => self.cache.snapshot.budgets.remove(delta.object().namespace(), delta.object().name()),
             },
+            Kind::ReplicaSet if keeps_replica_set_spec(&delta) => {}
             Kind::Service | Kind::ReplicationController | Kind::ReplicaSet | Kind::StatefulSet => match &delta.new {
                 Some(object) => self.cache.snapshot.workloads.set(object),
                 None => self.cache.snapshot.workloads.remove(delta.object()),
@@ -81,15 +83,16 @@ impl Scheduler {
     }
 
     fn bound_pod_changed(&mut self, old: Option<&Arc<Pod>>, pod: Arc<Pod>, ctx: &mut Ctx<'_>) {
-        let known = self.cache.confirmed(pod.metadata.uid()).map(|known| Arc::clone(&known.demand));
-        let info = match self.cache.confirmed(pod.metadata.uid()) {
-            Some(known) => Arc::new(self.demands.renewed(known, pod)),
-            // Confirmed Pods have already left the queue.
-            None => {
-                self.queue.remove(pod.metadata.uid());
-                Arc::new(self.demands.info(pod))
-            }
-        };
+        let counted = self.cache.get(pod.metadata.uid());
+        let known = counted.filter(|(_, is_assumed)| !is_assumed).map(|(known, _)| Arc::clone(&known.demand));
+        // Confirmed Pods have already left the queue.
+        if known.is_none() {
+            self.queue.remove(pod.metadata.uid());
+        }
+        let info = Arc::new(match counted {
+            Some((before, _)) => self.demands.renewed(before, pod),
+            None => self.demands.info(pod),
+        });
         self.cache.snapshot.withdraw(&info.uid);
         self.cache.confirm(Arc::clone(&info));
         let event = match old.filter(|old| !old.node_name().is_empty()) {
@@ -132,15 +135,15 @@ impl Scheduler {
         let (old, new) = (node_info(&delta.old), node_info(&delta.new));
         let event = match (old, new) {
             (old, Some(new)) => {
-                if let Some(node) = &new.node
-                    && old.as_ref().is_none_or(|old| is_relevant_change(old, &new))
-                {
-                    self.cache.snapshot.set_node(Arc::clone(node));
+                let node = new.node.clone().expect("set above");
+                if old.as_ref().is_some_and(|old| !is_relevant_change(old, &new)) {
+                    self.cache.snapshot.renew_node(node);
+                    return;
                 }
+                self.cache.snapshot.set_node(node);
                 match old {
                     None => ClusterEvent::NodeAdded(new),
-                    Some(old) if is_relevant_change(&old, &new) => ClusterEvent::NodeUpdated(old, new),
-                    Some(_) => return,
+                    Some(old) => ClusterEvent::NodeUpdated(old, new),
                 }
             }
             (Some(old), None) => {
@@ -162,6 +165,12 @@ impl Scheduler {
             None => self.cache.snapshot.volumes.remove(delta.object()),
         }
     }
+}
+
+/// True for the many changes of the status, which leave the selector as it is.
+fn keeps_replica_set_spec(delta: &Delta) -> bool {
+    let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref()?.get::<ReplicaSet>()?.spec.as_ref());
+    old.zip(new).is_some_and(|(old, new)| Arc::ptr_eq(old, new))
 }
 
 /// Most specs are identical, so pointers are compared first.

@@ -24,6 +24,8 @@ pub struct NodeInfo {
     /// The requests for scoring, where containers without requests count as small ones.
     pub non_zero: NonZeroRequests,
     pub pods: Vec<Arc<PodInfo>>,
+    /// The number of the demand of each of `pods`, so that a count need not read the Pods of other workloads.
+    pub(crate) demands: Vec<u32>,
     pub is_unschedulable: bool,
     /// Names, with sizes in bytes.
     pub images: Vec<(Arc<str>, i64)>,
@@ -55,6 +57,7 @@ impl NodeInfo {
         self.requested.add(&pod.demand.requests);
         self.non_zero.milli_cpu += pod.demand.non_zero.milli_cpu;
         self.non_zero.memory += pod.demand.non_zero.memory;
+        self.demands.push(pod.demand.number);
         self.pods.push(pod);
     }
 
@@ -62,6 +65,7 @@ impl NodeInfo {
     pub fn remove_pod(&mut self, uid: &str) -> Option<Arc<PodInfo>> {
         let index = self.pods.iter().position(|pod| &*pod.uid == uid)?;
         let pod = self.pods.swap_remove(index);
+        self.demands.swap_remove(index);
         self.requested.subtract(&pod.demand.requests);
         self.non_zero.milli_cpu -= pod.demand.non_zero.milli_cpu;
         self.non_zero.memory -= pod.demand.non_zero.memory;
@@ -72,6 +76,8 @@ impl NodeInfo {
         match self.pods.iter().position(|other| Arc::ptr_eq(other, before)) {
             Some(index) if Arc::ptr_eq(&before.demand, &pod.demand) => {
                 self.pods.swap_remove(index);
+                self.demands.swap_remove(index);
+                self.demands.push(pod.demand.number);
                 self.pods.push(pod);
             }
             _ => {

@@ -141,15 +141,17 @@ impl Tallies {
                 self.tallies.clear();
                 self.add_tallies(snapshot, topologies, counter);
                 for (node_index, node) in snapshot.nodes().enumerate() {
-                    for pod in &node.pods {
-                        self.count(node_index, pod, 1, snapshot, topologies, counter);
+                    for (pod, demand) in node.pods.iter().zip(&node.demands) {
+                        if self.may_count(*demand) {
+                            self.count(node_index, pod, 1, snapshot, topologies, counter);
+                        }
                     }
                 }
             }
             Some(since) => {
                 for (slot, change) in since {
                     let (pod, sign) = match change {
-                        Change::Node => continue,
+                        Change::Node | Change::PodStatus => continue,
                         Change::Added(pod) => (pod, 1),
                         Change::Removed(pod) => (pod, -1),
                     };
@@ -160,6 +162,11 @@ impl Tallies {
             }
         }
         self.position = changes.position();
+    }
+
+    /// False if Pods with the demand of this number are known to add nothing.
+    fn may_count(&self, demand: u32) -> bool {
+        self.known.get(demand as usize).and_then(Option::as_ref).is_none_or(|weights| !weights.is_empty())
     }
 
     fn count(

@@ -9,7 +9,7 @@ use crate::framework::profile::PreFilterResult;
 use crate::framework::{CycleState, PluginSet, Profile, Rejection};
 use crate::pod_info::PodInfo;
 use crate::preemption::DryRuns;
-use crate::snapshot::Snapshot;
+use crate::snapshot::{Change, Snapshot};
 use podlab_model::core::{NodeAffinity, PodSpec};
 
 /// The verdict for a feasible node.
@@ -93,9 +93,11 @@ impl EquivalenceClass {
         let since = changes.since(self.position).filter(|_| self.order_epoch == snapshot.order_epoch());
         match since {
             Some(since) => {
-                for (slot, _) in since {
-                    if let Some(node_index) = snapshot.node_index_of(slot) {
-                        self.evaluate_node(profile, snapshot, node_index);
+                for (slot, change) in since {
+                    let Some(node_index) = snapshot.node_index_of(slot) else { continue };
+                    match change {
+                        Change::PodStatus => self.dry_runs.forget(node_index),
+                        _ => self.evaluate_node(profile, snapshot, node_index),
                     }
                 }
             }

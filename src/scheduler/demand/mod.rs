@@ -73,11 +73,11 @@ impl Demand {
     pub fn matches(&self, pod: &Pod) -> bool {
         let (one, other) = (&*self.sample, pod);
         let (a, b) = (&*one.spec, &*other.spec);
-        let owner = |pod: &Pod| pod.metadata.controller().map(|owner| owner.uid.clone());
+        let owners = [one, other].map(|pod| pod.metadata.controller().map(|owner| &owner.uid));
         one.metadata.labels == other.metadata.labels
             && one.metadata.namespace == other.metadata.namespace
             && (Arc::ptr_eq(&one.spec, &other.spec) || have_same_demand(a, b))
-            && owner(one) == owner(other)
+            && owners[0] == owners[1]
             && resized(pod).is_none()
     }
 }
@@ -135,21 +135,28 @@ pub struct Demands {
 impl Demands {
     /// The Pod with its demand, which may be shared.
     pub fn info(&mut self, pod: Arc<Pod>) -> PodInfo {
-        let hash = hash_of(&pod);
-        let known = self.by_hash.get(&hash).and_then(|all| all.iter().find(|demand| demand.matches(&pod)));
-        let demand = match known {
-            Some(demand) => Arc::clone(demand),
-            None => self.add_demand(hash, &pod),
-        };
+        let demand = self.demand_of(&pod);
         PodInfo::with_demand(pod, demand)
     }
 
     /// An updated Pod, with the same demand if nothing relevant has changed.
     pub fn renewed(&mut self, known: &PodInfo, pod: Arc<Pod>) -> PodInfo {
-        let is_same = Arc::ptr_eq(&known.pod.spec, &pod.spec)
-            && known.pod.metadata.labels == pod.metadata.labels
-            && Arc::ptr_eq(&known.pod.status, &pod.status);
-        if is_same { PodInfo::with_demand(pod, Arc::clone(&known.demand)) } else { self.info(pod) }
+        let is_unchanged = Arc::ptr_eq(&known.pod.spec, &pod.spec)
+            && Arc::ptr_eq(&known.pod.status, &pod.status)
+            && known.pod.metadata.labels == pod.metadata.labels;
+        let is_kept = self.order.front().is_some_and(|(_, oldest)| *oldest <= known.demand.number);
+        let is_same = is_unchanged || (is_kept && known.demand.matches(&pod));
+        let demand = if is_same { Arc::clone(&known.demand) } else { self.demand_of(&pod) };
+        PodInfo { pod, uid: Arc::clone(&known.uid), demand }
+    }
+
+    fn demand_of(&mut self, pod: &Arc<Pod>) -> Arc<Demand> {
+        let hash = hash_of(pod);
+        let known = self.by_hash.get(&hash).and_then(|all| all.iter().find(|demand| demand.matches(pod)));
+        match known {
+            Some(demand) => Arc::clone(demand),
+            None => self.add_demand(hash, pod),
+        }
     }
 
     fn add_demand(&mut self, hash: u64, pod: &Arc<Pod>) -> Arc<Demand> {

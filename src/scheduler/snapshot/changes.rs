@@ -12,6 +12,8 @@ const KEPT: usize = 4_096;
 pub enum Change {
     /// The node itself, or its nominated Pods.
     Node,
+    /// The status of one of its Pods, which matters only to preemption.
+    PodStatus,
     Added(Arc<PodInfo>),
     Removed(Arc<PodInfo>),
 }

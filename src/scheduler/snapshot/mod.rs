@@ -13,6 +13,8 @@ mod nominations;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use indexmap::IndexMap;
+
 use podlab_model::core::Node;
 use podlab_model::{Meta, Resource, Resources};
 
@@ -32,7 +34,7 @@ use nominations::Nominations;
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
     slots: Vec<Slot>,
-    by_name: BTreeMap<Arc<str>, usize>,
+    by_name: IndexMap<Arc<str>, usize>,
     free_slots: Vec<usize>,
     /// The slots of existing nodes in search order.
     order: Vec<usize>,
@@ -59,7 +61,7 @@ pub struct Snapshot {
 #[derive(Clone, Debug)]
 struct Slot {
     info: Arc<NodeInfo>,
-    zone: String,
+    zone: Arc<str>,
     /// Increases with every new node.
     sequence: u64,
     /// The index in search order.
@@ -148,7 +150,7 @@ impl Snapshot {
                     != node.spec.as_ref().map(|spec| (&spec.taints, spec.unschedulable))
         });
         info.set_node(node);
-        let zone = info.zone();
+        let zone: Arc<str> = info.zone().into();
         if is_new {
             self.next_sequence += 1;
             self.slots[slot].sequence = self.next_sequence;
@@ -159,6 +161,13 @@ impl Snapshot {
         }
         self.topology_epoch += u64::from(is_moved);
         self.record_change(slot, Change::Node);
+    }
+
+    /// Takes a revision of a known node that is the same to all plugins, so that the old one can be freed.
+    pub fn renew_node(&mut self, node: Arc<Node>) {
+        if let Some(&slot) = self.by_name.get(node.meta().name()) {
+            Arc::make_mut(&mut self.slots[slot].info).node = Some(node);
+        }
     }
 
     /// Sets the usage of all nodes. Nodes that are not in the map have no metrics.
@@ -210,13 +219,12 @@ impl Snapshot {
         self.count_terms(before, -1);
         self.count_terms(&pod, 1);
         Arc::make_mut(&mut self.slots[slot].info).replace_pod(before, Arc::clone(&pod));
-        let is_same = Arc::ptr_eq(&before.demand, &pod.demand)
-            && before.pod.metadata.is_terminating() == pod.pod.metadata.is_terminating()
-            && before.pod.status.start_time == pod.pod.status.start_time
-            && before.pod.status.conditions == pod.pod.status.conditions;
-        if !is_same {
+        let (old, new) = (&before.pod, &pod.pod);
+        if !Arc::ptr_eq(&before.demand, &pod.demand) || old.metadata.is_terminating() != new.metadata.is_terminating() {
             self.record_change(slot, Change::Removed(Arc::clone(before)));
             self.record_change(slot, Change::Added(pod));
+        } else if old.status.start_time != new.status.start_time || old.status.conditions != new.status.conditions {
+            self.record_change(slot, Change::PodStatus);
         }
     }
 
@@ -323,7 +331,7 @@ impl Snapshot {
         }
         let name: Arc<str> = name.into();
         let info = Arc::new(NodeInfo::new(Arc::clone(&name)));
-        let fresh = Slot { info, zone: String::new(), sequence: 0, node_index: 0 };
+        let fresh = Slot { info, zone: Arc::default(), sequence: 0, node_index: 0 };
         let slot = match self.free_slots.pop() {
             Some(slot) => {
                 self.slots[slot] = fresh;
@@ -341,7 +349,7 @@ impl Snapshot {
     fn release_slot_if_unused(&mut self, slot: usize) {
         let info = &self.slots[slot].info;
         if info.node.is_none() && info.pods.is_empty() {
-            self.by_name.remove(&info.name);
+            self.by_name.swap_remove(&info.name);
             self.free_slots.push(slot);
         }
     }
