@@ -5,6 +5,7 @@
 //!
 //! Reading order: [`owners`], then this file.
 
+mod counts;
 pub mod owners;
 
 use std::collections::BTreeMap;
@@ -20,6 +21,7 @@ use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Selector, time};
 
 use super::deployment::bounds::scaled;
 use super::selected_pods::SelectedPods;
+use counts::PodCounts;
 use owners::Owners;
 
 const SCALE: u64 = 1;
@@ -31,14 +33,19 @@ const DELETION_TIMEOUT: SimDuration = SimDuration::from_secs(120);
 #[derive(Clone, Debug, Default)]
 pub struct DisruptionController {
     syncs: BTreeMap<ObjectKey, Sync>,
-    selected: SelectedPods,
+    selected: SelectedPods<PodCounts>,
 }
 
 /// The state of one sync of one budget, while scales are read.
 #[derive(Clone, Debug)]
 struct Sync {
     budget: Arc<PodDisruptionBudget>,
-    pods: Vec<Arc<Pod>>,
+    pods: usize,
+    /// Includes those in `evicted`.
+    healthy: usize,
+    has_unmanaged: bool,
+    /// The Pods of `status.disruptedPods` that are not yet being deleted, and whether each is ready.
+    evicted: BTreeMap<String, bool>,
     owners: Owners,
 }
 
@@ -83,20 +90,38 @@ impl Controller for DisruptionController {
     }
 
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
-        let Some(budget) = caches.get::<PodDisruptionBudget>(&key.namespace, &key.name) else { return Plan::none() };
+        let Some(budget) = caches.get::<PodDisruptionBudget>(&key.namespace, &key.name) else {
+            self.selected.forget(key);
+            return Plan::none();
+        };
         let Some(selector) = selector(budget) else { return Plan::none() };
-        let pods: Vec<Arc<Pod>> = self.selected.of(key, &selector, caches).into_iter().cloned().collect();
+        let (selection, changed) = self.selected.sync(key, &selector, caches);
+        let (pods, counts) = (&selection.pods, &mut selection.derived);
+        changed.iter().filter_map(|change| change.old.as_ref()).for_each(|pod| counts.remove(pod));
+        changed.iter().filter_map(|change| change.new.as_ref()).for_each(|pod| counts.add(pod));
         if pods.is_empty() {
             let object = Object::from(Arc::clone(budget));
             recorder.event(ctx, &object, EventType::Normal, "NoPods", "No matching pods found");
         }
-        let owners = if needs_scale(budget) { Owners::of(&pods, caches) } else { Owners::default() };
+        let owners = if needs_scale(budget) {
+            Owners::of(&counts.first_of_each_controller(), caches)
+        } else {
+            Owners::default()
+        };
         let call = |(kind, name): (Kind, &str)| Call {
             request: ctx.request(Verb::Get, kind, &key.namespace).named(name).part(Subresource::Scale),
             tag: SCALE,
         };
         let calls = owners.missing_scales().map(call).collect();
-        self.syncs.insert(key.clone(), Sync { budget: Arc::clone(budget), pods, owners });
+        let sync = Sync {
+            budget: Arc::clone(budget),
+            pods: pods.len(),
+            healthy: counts.healthy,
+            has_unmanaged: counts.unmanaged > 0,
+            evicted: evicted(budget, pods),
+            owners,
+        };
+        self.syncs.insert(key.clone(), sync);
         Plan::none().stage(calls)
     }
 
@@ -123,7 +148,7 @@ impl Controller for DisruptionController {
             Some(why) => (sync.failed(&why, recorder, ctx), None),
             None => {
                 sync.report_unmanaged(recorder, ctx);
-                status(&sync.budget, &sync.pods, &sync.owners, ctx.now)
+                status(&sync, ctx.now)
             }
         };
         let mut plan = Plan::none();
@@ -154,8 +179,7 @@ impl Sync {
     }
 
     fn report_unmanaged(&self, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
-        let is_alone = |pod: &Arc<Pod>| pod.metadata.controller().is_none();
-        if !needs_scale(&self.budget) || !self.pods.iter().any(is_alone) {
+        if !needs_scale(&self.budget) || !self.has_unmanaged {
             return;
         }
         let selector = self.budget.spec.as_ref().and_then(|spec| spec.selector.as_ref());
@@ -167,6 +191,12 @@ impl Sync {
         );
         recorder.event(ctx, &Object::from(Arc::clone(&self.budget)), EventType::Warning, "UnmanagedPods", text);
     }
+}
+
+fn evicted(budget: &PodDisruptionBudget, pods: &BTreeMap<Arc<str>, Arc<Pod>>) -> BTreeMap<String, bool> {
+    let names = budget.status.iter().filter_map(|status| status.disrupted_pods.as_ref()).flat_map(BTreeMap::keys);
+    let waiting = names.filter_map(|name| pods.get(name.as_str())).filter(|pod| !pod.metadata.is_terminating());
+    waiting.map(|pod| (pod.metadata.name().to_owned(), pod.is_ready())).collect()
 }
 
 /// Whether the budget depends on `spec.replicas` of the workloads and not only on existing Pods.
@@ -197,29 +227,21 @@ fn selector(budget: &PodDisruptionBudget) -> Option<Selector> {
 }
 
 /// The status of a budget, and when to check it again.
-fn status(
-    budget: &PodDisruptionBudget,
-    pods: &[Arc<Pod>],
-    owners: &Owners,
-    now: SimTime,
-) -> (PodDisruptionBudgetStatus, Option<SimDuration>) {
+fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDuration>) {
+    let budget = &sync.budget;
     let old = budget.status.clone().unwrap_or_default();
-    let (expected, desired) = expected(budget, pods, owners);
+    let (expected, desired) = expected(budget, sync.pods, &sync.owners);
     let mut disrupted = old.disrupted_pods.clone().unwrap_or_default();
     let mut recheck = None;
     disrupted.retain(|name, granted| {
         let left = (time::sim_time(granted.0) + DELETION_TIMEOUT).since(now);
-        let waits = pods.iter().any(|pod| pod.metadata.name() == name && pod.metadata.deletion_timestamp.is_none());
-        let stays = waits && left > SimDuration::ZERO;
+        let stays = sync.evicted.contains_key(name) && left > SimDuration::ZERO;
         if stays {
             recheck = Some(recheck.map_or(left, |least: SimDuration| least.min(left)));
         }
         stays
     });
-    let is_healthy = |pod: &&Arc<Pod>| {
-        pod.is_ready() && pod.metadata.deletion_timestamp.is_none() && !disrupted.contains_key(pod.metadata.name())
-    };
-    let healthy = number(pods.iter().filter(is_healthy).count());
+    let healthy = number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
     let allowed = if expected <= 0 { 0 } else { (healthy - desired).max(0) };
     let verdict = if allowed > 0 { ("True", "SufficientPods", "") } else { ("False", "InsufficientPods", "") };
     let status = PodDisruptionBudgetStatus {
@@ -235,19 +257,19 @@ fn status(
 }
 
 /// The number of expected Pods, and how many of them must be healthy.
-fn expected(budget: &PodDisruptionBudget, pods: &[Arc<Pod>], owners: &Owners) -> (i32, i32) {
+fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32, i32) {
     let Some(spec) = &budget.spec else { return (0, 0) };
     if let Some(most) = &spec.max_unavailable {
         let expected = owners.scale();
         return (expected, (expected - scaled(Some(most), expected, true)).max(0));
     }
     match &spec.min_available {
-        Some(IntOrString::Int(least)) => (number(pods.len()), *least),
+        Some(IntOrString::Int(least)) => (number(pods), *least),
         Some(share) => {
             let expected = owners.scale();
             (expected, scaled(Some(share), expected, true))
         }
-        None => (number(pods.len()), 0),
+        None => (number(pods), 0),
     }
 }
 

@@ -17,9 +17,10 @@ use podlab_model::core::{Endpoints, Service};
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, ObjectKey, Selector, time};
 
-use super::endpointslice::trigger::{self, TriggerTimes};
+use super::endpointslice::{endpoint, trigger};
 use super::rejection::is_namespace_terminating;
-use super::selected_pods::SelectedPods;
+use super::selected_pods::{PodChange, SelectedPods};
+use subsets::Addresses;
 
 /// Source: `LabelManagedBy`, `ControllerName`.
 const MANAGED_BY: (&str, &str) = ("endpoints.kubernetes.io/managed-by", "endpoint-controller");
@@ -32,10 +33,18 @@ const BACKOFF: (SimDuration, SimDuration) = (SimDuration::from_secs(1), SimDurat
 
 #[derive(Clone, Debug, Default)]
 pub struct EndpointsController {
-    trigger_times: TriggerTimes,
-    selected: SelectedPods,
+    selected: SelectedPods<ServiceState>,
     /// The resource versions that were replaced last. While the cache shows one of them, it is out of date.
     replaced: BTreeMap<ObjectKey, u64>,
+}
+
+/// What the last sync of a Service computed, and from what.
+#[derive(Clone, Debug, Default)]
+struct ServiceState {
+    service: Option<Arc<Service>>,
+    addresses: Addresses,
+    /// The object that was found to have exactly these addresses.
+    verified: Option<Arc<Endpoints>>,
 }
 
 impl Controller for EndpointsController {
@@ -75,7 +84,7 @@ impl Controller for EndpointsController {
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         let present = caches.get::<Endpoints>(&key.namespace, &key.name);
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
-            self.trigger_times.forget(key);
+            self.selected.forget(key);
             self.replaced.remove(key);
             let delete = |present: &Arc<Endpoints>| Plan::call(ctx.deletion(Kind::Endpoints, &present.metadata));
             return present.map_or_else(Plan::none, delete);
@@ -85,26 +94,36 @@ impl Controller for EndpointsController {
         if present.is_some_and(|present| Some(present.metadata.revision()) == replaced) {
             return Plan::failed();
         }
-        let pods = self.selected.of(key, &Selector::from_labels(selector), caches);
-        let trigger = self.trigger_times.earliest(key, service, &pods);
-        let subsets = subsets::of(service, pods.iter().map(|pod| &***pod));
-        if present.is_some_and(|present| is_up_to_date(present, service, &subsets)) {
+        let (selection, changed) = self.selected.sync(key, &Selector::from_labels(selector), caches);
+        let state = &mut selection.derived;
+        let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
+        if state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service)) {
+            state.update(service, &changed);
+        } else {
+            *state = ServiceState { service: Some(Arc::clone(service)), ..ServiceState::default() };
+            selection.pods.values().for_each(|pod| state.addresses.add_pod(service, pod));
+        }
+        if present.zip(state.verified.as_ref()).is_some_and(|(present, verified)| Arc::ptr_eq(present, verified)) {
             return Plan::none();
         }
-        let mut endpoints = present.map_or_else(|| new_endpoints(service), |present| (**present).clone());
+        let (subsets, is_cut) = state.addresses.truncated();
+        if !is_cut && present.is_some_and(|present| is_up_to_date(present, service, &subsets)) {
+            state.verified = present.cloned();
+            return Plan::none();
+        }
+        let metadata = present.map_or_else(|| new_metadata(service), |present| present.metadata.clone());
+        let mut endpoints = Endpoints { metadata, subsets: Some(subsets).filter(|subsets| !subsets.is_empty()) };
         endpoints.metadata.labels = Some(labels(service));
         let annotations = endpoints.metadata.annotations.get_or_insert_default();
         match trigger {
             Some(at) => drop(annotations.insert(trigger::ANNOTATION.into(), time::timestamp(at).to_string())),
             None => drop(annotations.remove(trigger::ANNOTATION)),
         }
-        let (subsets, is_cut) = subsets::truncated(subsets);
         if is_cut {
             annotations.insert(OVER_CAPACITY.into(), "truncated".into());
         } else {
             annotations.remove(OVER_CAPACITY);
         }
-        endpoints.subsets = Some(subsets).filter(|subsets| !subsets.is_empty());
         let verb = if present.is_some() { Verb::Update } else { Verb::Create };
         Plan::call(ctx.request_with(verb, endpoints))
     }
@@ -152,13 +171,26 @@ impl Controller for EndpointsController {
     }
 }
 
-fn new_endpoints(service: &Service) -> Endpoints {
-    let metadata = ObjectMeta {
+impl ServiceState {
+    fn update(&mut self, service: &Service, changes: &[PodChange]) {
+        for change in changes.iter().filter(|change| endpoint::is_affected(change)) {
+            self.verified = None;
+            if let Some(old) = &change.old {
+                self.addresses.remove_pod(old);
+            }
+            if let Some(new) = &change.new {
+                self.addresses.add_pod(service, new);
+            }
+        }
+    }
+}
+
+fn new_metadata(service: &Service) -> ObjectMeta {
+    ObjectMeta {
         name: service.metadata.name.clone(),
         namespace: service.metadata.namespace.clone(),
         ..ObjectMeta::default()
-    };
-    Endpoints { metadata, subsets: None }
+    }
 }
 
 /// The labels of the Service and those of this controller.
@@ -186,5 +218,4 @@ fn is_up_to_date(present: &Endpoints, service: &Service, wanted: &[podlab_model:
         && present.metadata.label(MANAGED_BY.0) == Some(MANAGED_BY.1)
         && plain(present.metadata.label_map()) == *service.metadata.labels.as_ref().unwrap_or(&none)
         && present.metadata.annotation(OVER_CAPACITY).is_none()
-        && subsets::count(wanted) <= subsets::CAPACITY
 }

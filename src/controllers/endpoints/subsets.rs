@@ -3,6 +3,7 @@
 //! Models `pkg/api/v1/endpoints/util.go`, `RepackSubsets`, and `truncateEndpoints`.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::endpointslice::endpoint;
 use podlab_model::core::{EndpointAddress, EndpointPort, EndpointSubset, ObjectReference, Service};
@@ -14,33 +15,102 @@ pub const CAPACITY: usize = 1000;
 /// IP address and UID of the Pod.
 type Address = (String, String);
 
-/// The subsets of a Service with these Pods.
-#[must_use]
-pub fn of<'a>(service: &Service, pods: impl Iterator<Item = &'a Pod>) -> Vec<EndpointSubset> {
-    let spec = service.spec.as_ref();
-    let is_headless = spec.and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
-    let has_ports = spec.and_then(|spec| spec.ports.as_ref()).is_some_and(|ports| !ports.is_empty());
-    let publishes = endpoint::publishes_not_ready(service);
-    let mut subsets = Vec::new();
-    for pod in pods.filter(|pod| endpoint::is_eligible(pod) && (publishes || !pod.metadata.is_terminating())) {
-        let subset = |ports: Option<Vec<EndpointPort>>| {
-            let (mut ready, mut unready) = (Some(vec![address(pod, service)]), None);
-            if !publishes && !pod.is_ready() {
-                std::mem::swap(&mut ready, &mut unready);
-            }
-            EndpointSubset { addresses: ready, not_ready_addresses: unready, ports }
-        };
-        if !has_ports && is_headless {
-            subsets.push(subset(None));
+/// Addresses with their ports, from which subsets are built.
+#[derive(Clone, Debug, Default)]
+pub struct Addresses {
+    entries: BTreeMap<Address, Arc<Entry>>,
+    /// Every port seen so far, with its hash.
+    ports: Vec<(EndpointPort, u128)>,
+}
+
+#[derive(Clone, Debug)]
+struct Entry {
+    address: EndpointAddress,
+    /// By the hash of the port; `None` for an address without ports.
+    is_ready: BTreeMap<Option<u128>, bool>,
+}
+
+impl Addresses {
+    pub fn add_pod(&mut self, service: &Service, pod: &Pod) {
+        let publishes = endpoint::publishes_not_ready(service);
+        if !endpoint::is_eligible(pod) || (!publishes && pod.metadata.is_terminating()) {
+            return;
         }
-        for port in endpoint::ports(service, pod) {
-            let name = port.name.filter(|name| !name.is_empty());
-            let (number, protocol) = (port.port.unwrap_or(0), port.protocol);
-            let port = EndpointPort { name, port: number, protocol, app_protocol: port.app_protocol };
-            subsets.push(subset(Some(vec![port])));
+        let spec = service.spec.as_ref();
+        let is_headless = spec.and_then(|spec| spec.cluster_ip.as_deref()) == Some("None");
+        let has_ports = spec.and_then(|spec| spec.ports.as_ref()).is_some_and(|ports| !ports.is_empty());
+        let ports = endpoint::ports(service, pod).into_iter().map(|port| EndpointPort {
+            name: port.name.filter(|name| !name.is_empty()),
+            port: port.port.unwrap_or(0),
+            protocol: port.protocol,
+            app_protocol: port.app_protocol,
+        });
+        let ports: Vec<_> = ports.collect();
+        if !ports.is_empty() || (is_headless && !has_ports) {
+            let hashes = self.hashes(&ports);
+            self.add(address(pod, service), &hashes, publishes || pod.is_ready());
         }
     }
-    repack(&subsets)
+
+    pub fn remove_pod(&mut self, pod: &Pod) {
+        self.entries.remove(&(pod.ip().to_owned(), pod.metadata.uid().to_owned()));
+    }
+
+    /// The canonical subsets, cut to [`CAPACITY`], and whether addresses were left out.
+    #[must_use]
+    pub fn truncated(&self) -> (Vec<EndpointSubset>, bool) {
+        truncated(self.subsets(CAPACITY + 1))
+    }
+
+    fn hashes(&mut self, ports: &[EndpointPort]) -> Vec<Option<u128>> {
+        let hash = |port: &EndpointPort| {
+            let index = self.ports.iter().position(|(seen, _)| seen == port).unwrap_or_else(|| {
+                self.ports.push((port.clone(), hash_of_port(port)));
+                self.ports.len() - 1
+            });
+            Some(self.ports[index].1)
+        };
+        if ports.is_empty() { vec![None] } else { ports.iter().map(hash).collect() }
+    }
+
+    fn add(&mut self, address: EndpointAddress, ports: &[Option<u128>], is_ready: bool) {
+        let uid = address.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default();
+        let entry = self.entries.entry((address.ip.clone(), uid));
+        let entry = Arc::make_mut(entry.or_insert_with(|| Arc::new(Entry { address, is_ready: BTreeMap::new() })));
+        for port in ports {
+            // An address that is not ready in one subset is not ready at all.
+            *entry.is_ready.entry(*port).or_insert(true) &= is_ready;
+        }
+    }
+
+    /// The lists of a single subset end at `limit`. Several subsets are complete, since their order depends on it.
+    fn subsets(&self, limit: usize) -> Vec<EndpointSubset> {
+        let entries: Vec<_> = self.entries.values().collect();
+        let mut by_port: BTreeMap<Option<u128>, Vec<(usize, bool)>> = BTreeMap::new();
+        for (index, entry) in entries.iter().enumerate() {
+            for (port, is_ready) in &entry.is_ready {
+                by_port.entry(*port).or_default().push((index, *is_ready));
+            }
+        }
+        let mut by_members: BTreeMap<Vec<(usize, bool)>, Vec<EndpointPort>> = BTreeMap::new();
+        for (hash, members) in by_port {
+            let port = self.ports.iter().find(|(_, other)| Some(*other) == hash);
+            by_members.entry(members).or_default().extend(port.map(|(port, _)| port.clone()));
+        }
+        let limit = if by_members.len() == 1 { limit } else { entries.len() };
+        let subset = |(members, ports): (Vec<(usize, bool)>, Vec<EndpointPort>)| {
+            let of = |wanted: bool| {
+                // Collected first, so that the large list is allocated once and with its exact size.
+                let of: Vec<_> = members.iter().filter(|(_, is_ready)| *is_ready == wanted).take(limit).collect();
+                (!of.is_empty()).then(|| of.iter().map(|(index, _)| entries[*index].address.clone()).collect())
+            };
+            let ports = Some(ports).filter(|ports| !ports.is_empty());
+            EndpointSubset { addresses: of(true), not_ready_addresses: of(false), ports }
+        };
+        let mut packed: Vec<_> = by_members.into_iter().map(subset).collect();
+        packed.sort_by_cached_key(hash_of_subset);
+        packed
+    }
 }
 
 fn address(pod: &Pod, service: &Service) -> EndpointAddress {
@@ -63,45 +133,14 @@ fn address(pod: &Pod, service: &Service) -> EndpointAddress {
 /// sorted.
 #[must_use]
 pub fn repack(subsets: &[EndpointSubset]) -> Vec<EndpointSubset> {
-    let mut known: BTreeMap<Address, EndpointAddress> = BTreeMap::new();
-    let mut by_port: BTreeMap<u128, (Option<EndpointPort>, BTreeMap<Address, bool>)> = BTreeMap::new();
-    let mut hashes: Vec<(Option<&EndpointPort>, u128)> = Vec::new();
+    let mut all = Addresses::default();
     for subset in subsets {
-        let ports = subset.ports.as_deref().unwrap_or_default();
-        let ports: Vec<Option<&EndpointPort>> =
-            if ports.is_empty() { vec![None] } else { ports.iter().map(Some).collect() };
-        for port in ports {
-            let index = hashes.iter().position(|(hashed, _)| *hashed == port).unwrap_or_else(|| {
-                hashes.push((port, port.map_or(0, hash_of_port)));
-                hashes.len() - 1
-            });
-            let entry = by_port.entry(hashes[index].1).or_insert_with(|| (port.cloned(), BTreeMap::new()));
-            let ready = subset.addresses.iter().flatten().map(|address| (address, true));
-            let unready = subset.not_ready_addresses.iter().flatten().map(|address| (address, false));
-            for (address, ready) in ready.chain(unready) {
-                let uid = address.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default();
-                let key = (address.ip.clone(), uid);
-                known.entry(key.clone()).or_insert_with(|| address.clone());
-                // An address that is not ready in one subset is not ready at all.
-                entry.1.entry(key).and_modify(|was| *was &= ready).or_insert(ready);
-            }
+        let ports = all.hashes(subset.ports.as_deref().unwrap_or_default());
+        for (addresses, is_ready) in [(&subset.addresses, true), (&subset.not_ready_addresses, false)] {
+            addresses.iter().flatten().for_each(|address| all.add(address.clone(), &ports, is_ready));
         }
     }
-    let mut by_addresses: BTreeMap<BTreeMap<Address, bool>, Vec<EndpointPort>> = BTreeMap::new();
-    for (port, addresses) in by_port.into_values() {
-        by_addresses.entry(addresses).or_default().extend(port);
-    }
-    let subset = |(addresses, ports): (BTreeMap<Address, bool>, Vec<EndpointPort>)| {
-        let of = |wanted: bool| {
-            let of = addresses.iter().filter(|(_, ready)| **ready == wanted);
-            Some(of.filter_map(|(key, _)| known.get(key).cloned()).collect::<Vec<_>>()).filter(|all| !all.is_empty())
-        };
-        let ports = Some(ports).filter(|ports| !ports.is_empty());
-        EndpointSubset { addresses: of(true), not_ready_addresses: of(false), ports }
-    };
-    let mut packed: Vec<_> = by_addresses.into_iter().map(subset).collect();
-    packed.sort_by_cached_key(hash_of_subset);
-    packed
+    all.subsets(all.entries.len())
 }
 
 /// Ports and subsets are sorted by these hashes.
@@ -179,5 +218,20 @@ mod tests {
         let (cut, is_cut) = truncated(subsets(json!([{"addresses": many}])));
         assert!(is_cut);
         assert_eq!(count(&cut), CAPACITY);
+    }
+
+    #[test]
+    fn copying_only_what_fits_gives_the_same_subsets() {
+        for ready in [0, 100, 1000, 1001, 1200] {
+            let mut all = Addresses::default();
+            for number in 0..1200 {
+                all.add(
+                    EndpointAddress { ip: number.to_string(), ..EndpointAddress::default() },
+                    &[None],
+                    number < ready,
+                );
+            }
+            assert_eq!(all.truncated(), truncated(all.subsets(1200)));
+        }
     }
 }

@@ -7,7 +7,9 @@ use podlab_model::discovery::{Endpoint, EndpointConditions, EndpointHints, Endpo
 use podlab_model::metav1::IntOrString;
 use podlab_model::{Meta, Pod};
 
-const ZONE: &str = "topology.kubernetes.io/zone";
+use crate::selected_pods::PodChange;
+
+pub(super) const ZONE: &str = "topology.kubernetes.io/zone";
 
 /// Whether the Pod can be an endpoint: it has an address and has not terminated. A Pod that is being deleted can be
 /// one.
@@ -123,4 +125,13 @@ pub fn differs(old: &Pod, new: &Pod) -> bool {
         || old.node_name() != new.node_name()
         || old.spec.hostname != new.spec.hostname
         || old.spec.subdomain != new.spec.subdomain
+}
+
+/// Whether an endpoint appears, disappears or may change.
+pub(crate) fn is_affected(change: &PodChange) -> bool {
+    match [&change.old, &change.new].map(|side| side.as_deref().filter(|pod| is_eligible(pod))) {
+        [None, None] => false,
+        [Some(old), Some(new)] => old.metadata.uid != new.metadata.uid || differs(old, new),
+        _ => true,
+    }
 }

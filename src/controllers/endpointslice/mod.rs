@@ -3,14 +3,15 @@
 //! Models `pkg/controller/endpointslice` and `staging/src/k8s.io/endpointslice`. **Not modelled:** IPv6 and the hints of
 //! `service.kubernetes.io/topology-mode`.
 //!
-//! Reading order: [`endpoint`], [`slices`], [`tracker`], [`trigger`], then this file.
+//! Reading order: [`endpoint`], [`wanted`], [`slices`], [`tracker`], [`trigger`], then this file.
 
 pub mod endpoint;
 pub mod slices;
 pub mod tracker;
 pub mod trigger;
+pub mod wanted;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::{
@@ -24,10 +25,10 @@ use podlab_model::selector::Labels;
 use podlab_model::{Kind, Meta, ObjectKey, Pod, Resource, Selector, time};
 
 use super::rejection::is_namespace_terminating;
-use super::selected_pods::SelectedPods;
-use slices::{Changes, MANAGED_BY, MANAGER, SERVICE_NAME, Wanted};
+use super::selected_pods::{PodChange, SelectedPods};
+use slices::{Changes, MANAGED_BY, MANAGER, SERVICE_NAME};
 use tracker::Tracker;
-use trigger::TriggerTimes;
+use wanted::Wanted;
 
 /// The delay of a sync that a changed slice causes. Source: `endpointslice_controller.go`,
 /// `endpointSliceChangeMinSyncDelay`.
@@ -38,10 +39,21 @@ const BACKOFF: (SimDuration, SimDuration) = (SimDuration::from_secs(1), SimDurat
 #[derive(Clone, Debug, Default)]
 pub struct EndpointSliceController {
     tracker: Tracker,
-    trigger_times: TriggerTimes,
-    selected: SelectedPods,
+    selected: SelectedPods<ServiceState>,
+    /// Counts the changes of nodes that can change endpoints.
+    node_changes: u64,
     /// Whether the last sync left out Pods because their node is not in the cache; if so it is repeated.
     incomplete: BTreeMap<ObjectKey, bool>,
+}
+
+/// What the last sync of a Service computed, and from what.
+#[derive(Clone, Debug, Default)]
+struct ServiceState {
+    service: Option<Arc<Service>>,
+    node_changes: u64,
+    wanted: Wanted,
+    /// The UIDs of the Pods that are left out because their node is not in the cache.
+    without_node: BTreeSet<String>,
 }
 
 impl Controller for EndpointSliceController {
@@ -67,6 +79,11 @@ impl Controller for EndpointSliceController {
             Kind::Service => enqueue.add(delta.object().key()),
             Kind::Pod => on_pod(delta, caches, enqueue),
             Kind::EndpointSlice => self.on_slice(delta, enqueue),
+            Kind::Node => {
+                let [old, new] =
+                    [&delta.old, &delta.new].map(|side| side.as_ref().map(|node| node.meta().label(endpoint::ZONE)));
+                self.node_changes += u64::from(old != new);
+            }
             _ => {}
         }
     }
@@ -75,20 +92,27 @@ impl Controller for EndpointSliceController {
         let Some(service) = caches.get::<Service>(&key.namespace, &key.name) else {
             // The garbage collector deletes the slices.
             self.tracker.forget(key);
-            self.trigger_times.forget(key);
+            self.selected.forget(key);
             return Plan::none();
         };
         let Some(selector) = selector(service) else { return Plan::none() };
-        let pods = self.selected.of(key, &Selector::from_labels(selector), caches);
         let existing: Vec<_> =
             caches.list::<EndpointSlice>(&key.namespace).filter(|slice| is_of(slice, &key.name)).cloned().collect();
         if self.tracker.is_stale(key, &existing) {
             return Plan::failed();
         }
-        let trigger = self.trigger_times.earliest(key, service, &pods);
-        let (wanted, complete) = wanted(service, &pods, caches);
-        self.incomplete.insert(key.clone(), !complete);
-        let changes = slices::changes(service, &existing, wanted);
+        let (selection, changed) = self.selected.sync(key, &Selector::from_labels(selector), caches);
+        let (pods, state) = (&selection.pods, &mut selection.derived);
+        let trigger = trigger::earliest(state.service.as_deref(), service, &changed);
+        let node_changes = self.node_changes;
+        if state.node_changes == node_changes && state.service.as_ref().is_some_and(|seen| Arc::ptr_eq(seen, service)) {
+            state.update(service, &changed, caches);
+        } else {
+            *state = ServiceState { service: Some(Arc::clone(service)), node_changes, ..ServiceState::default() };
+            pods.values().for_each(|pod| state.add(service, pod, caches));
+        }
+        self.incomplete.insert(key.clone(), !state.without_node.is_empty());
+        let changes = slices::changes(service, &existing, &mut state.wanted);
         if changes != Changes::default() && ctx.trace.is_recording() {
             ctx.record("publish", key.path(), format!("{} Pods match the selector", pods.len()));
         }
@@ -166,6 +190,32 @@ impl EndpointSliceController {
     }
 }
 
+impl ServiceState {
+    fn update(&mut self, service: &Service, changes: &[PodChange], caches: &Caches) {
+        for change in changes.iter().filter(|change| endpoint::is_affected(change)) {
+            if let Some(old) = &change.old {
+                self.wanted.remove(old.metadata.uid());
+                self.without_node.remove(old.metadata.uid());
+            }
+            if let Some(new) = &change.new {
+                self.add(service, new, caches);
+            }
+        }
+    }
+
+    fn add(&mut self, service: &Service, pod: &Pod, caches: &Caches) {
+        if !endpoint::is_eligible(pod) {
+            return;
+        }
+        let node = caches.get::<Node>("", pod.node_name()).map(|node| &**node);
+        if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service) {
+            self.without_node.insert(pod.metadata.uid().to_owned());
+        } else {
+            self.wanted.insert(endpoint::ports(service, pod), endpoint::endpoint(pod, node, service));
+        }
+    }
+}
+
 fn reference_of(key: &ObjectKey) -> ObjectReference {
     ObjectReference {
         api_version: Some("v1".to_owned()),
@@ -207,24 +257,6 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
             enqueue.add(ObjectKey::new(Kind::Service, service.metadata.namespace(), service.metadata.name()));
         }
     }
-}
-
-/// The endpoints that the Service should have, and whether all Pods are included.
-fn wanted(service: &Service, pods: &[&Arc<Pod>], caches: &Caches) -> (Wanted, bool) {
-    let mut wanted = Wanted::new();
-    let mut complete = true;
-    for pod in pods.iter().filter(|pod| endpoint::is_eligible(pod)) {
-        let node = caches.get::<Node>("", pod.node_name());
-        if node.is_none() && !pod.node_name().is_empty() && !endpoint::publishes_not_ready(service) {
-            complete = false;
-            continue;
-        }
-        let ports = endpoint::ports(service, pod);
-        let entry = wanted.entry(slices::port_key(&ports)).or_insert_with(|| (ports, BTreeMap::new()));
-        let endpoint = endpoint::endpoint(pod, node.map(|node| &**node), service);
-        entry.1.insert(slices::identity(&endpoint), endpoint);
-    }
-    (wanted, complete)
 }
 
 fn plan(changes: Changes, trigger: Option<SimTime>, ctx: &Ctx<'_>) -> Plan {

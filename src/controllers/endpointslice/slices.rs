@@ -11,6 +11,8 @@ use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, names};
 
+use super::wanted::{PortGroup, Wanted};
+
 /// `--max-endpoints-per-slice`.
 pub const MAX_ENDPOINTS: usize = 100;
 /// The label with the name of the Service. Source: `discovery/v1/well_known_labels.go`.
@@ -22,8 +24,6 @@ pub const MANAGER: &str = "endpointslice-controller.k8s.io";
 /// The label of slices of headless Services.
 const HEADLESS: &str = "service.kubernetes.io/headless";
 
-/// The endpoints that a Service should have, by their ports and by the UID of the Pod.
-pub type Wanted = BTreeMap<PortKey, (Vec<EndpointPort>, BTreeMap<String, Endpoint>)>;
 pub type PortKey = Vec<(String, String, i32, String)>;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -46,16 +46,16 @@ pub fn port_key(ports: &[EndpointPort]) -> PortKey {
 
 /// The writes that turn the existing slices into the wanted ones.
 #[must_use]
-pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: Wanted) -> Changes {
+pub fn changes(service: &Service, existing: &[Arc<EndpointSlice>], wanted: &mut Wanted) -> Changes {
     let (fitting, other): (Vec<_>, Vec<_>) = existing.iter().cloned().partition(|slice| slice.address_type == "IPv4");
     let mut by_ports: BTreeMap<PortKey, Vec<Arc<EndpointSlice>>> = BTreeMap::new();
     for slice in &fitting {
         by_ports.entry(port_key(slice.ports.as_deref().unwrap_or_default())).or_default().push(Arc::clone(slice));
     }
     let mut changes = Changes::default();
-    for (key, (ports, endpoints)) in wanted {
-        let slices = by_ports.remove(&key).unwrap_or_default();
-        fill(service, &slices, &ports, endpoints, &mut changes);
+    for (key, group) in &mut wanted.0 {
+        let slices = by_ports.remove(key).unwrap_or_default();
+        fill(service, &slices, group, &mut changes);
     }
     changes.delete.extend(by_ports.into_values().flatten());
     if fitting.len() == changes.delete.len() && changes.create.is_empty() {
@@ -104,32 +104,36 @@ fn recycle(service: &Service, changes: &mut Changes) {
 }
 
 /// Distributes the endpoints with the same ports to slices.
-fn fill(
-    service: &Service,
-    existing: &[Arc<EndpointSlice>],
-    ports: &[EndpointPort],
-    mut wanted: BTreeMap<String, Endpoint>,
-    changes: &mut Changes,
-) {
+fn fill(service: &Service, existing: &[Arc<EndpointSlice>], group: &mut PortGroup, changes: &mut Changes) {
     let mut changed: BTreeMap<String, EndpointSlice> = BTreeMap::new();
     let mut unchanged: BTreeSet<String> = BTreeSet::new();
+    group.observe(existing);
+    let mut wanted = group.pending.clone();
     for slice in existing {
         let name = slice.metadata.name().to_owned();
+        if group.is_verified(slice) {
+            unchanged.insert(name);
+            continue;
+        }
         let labels = labels(service, slice.metadata.labels.as_ref());
         let before = slice.endpoints.as_deref().unwrap_or_default();
-        let kept: Vec<Endpoint> = before.iter().filter_map(|one| wanted.remove(&identity(one))).collect();
+        let kept: Vec<Arc<Endpoint>> = before.iter().filter_map(|one| wanted.remove(identity(one))).collect();
         if kept.is_empty() && !before.is_empty() {
             changes.delete.push(Arc::clone(slice));
-        } else if kept != before || slice.metadata.labels.as_ref() != Some(&labels) {
-            let mut slice = (**slice).clone();
-            slice.endpoints = Some(kept).filter(|kept| !kept.is_empty());
-            slice.metadata.labels = Some(labels);
+        } else if kept.iter().map(|one| &**one).ne(before) || slice.metadata.labels.as_ref() != Some(&labels) {
+            let slice = EndpointSlice {
+                metadata: ObjectMeta { labels: Some(labels), ..slice.metadata.clone() },
+                address_type: slice.address_type.clone(),
+                endpoints: (!kept.is_empty()).then(|| kept.into_iter().map(Arc::unwrap_or_clone).collect()),
+                ports: slice.ports.clone(),
+            };
             changed.insert(name, slice);
         } else {
+            group.mark_verified(slice);
             unchanged.insert(name);
         }
     }
-    let mut rest = wanted.into_values();
+    let mut rest = wanted.into_values().map(Arc::unwrap_or_clone);
     // The fullest slices first, so that few stay half empty.
     let mut fullest: Vec<&mut EndpointSlice> = changed.values_mut().collect();
     fullest.sort_by_key(|slice| std::cmp::Reverse(len(slice)));
@@ -141,7 +145,7 @@ fn fill(
             .iter()
             .filter(|slice| unchanged.contains(slice.metadata.name()) && len(slice) + rest.len() <= MAX_ENDPOINTS)
             .max_by_key(|slice| len(slice));
-        let mut slice = roomy.map_or_else(|| new_slice(service, ports), |slice| (**slice).clone());
+        let mut slice = roomy.map_or_else(|| new_slice(service, &group.ports), |slice| (**slice).clone());
         top_up(&mut slice, &mut rest);
         match slice.metadata.name.clone() {
             Some(name) => {
@@ -166,8 +170,8 @@ fn top_up(slice: &mut EndpointSlice, rest: &mut impl Iterator<Item = Endpoint>) 
 
 /// The UID of the Pod.
 #[must_use]
-pub fn identity(endpoint: &Endpoint) -> String {
-    endpoint.target_ref.as_ref().and_then(|target| target.uid.clone()).unwrap_or_default()
+pub fn identity(endpoint: &Endpoint) -> &str {
+    endpoint.target_ref.as_ref().and_then(|target| target.uid.as_deref()).unwrap_or_default()
 }
 
 fn new_slice(service: &Service, ports: &[EndpointPort]) -> EndpointSlice {
@@ -215,14 +219,16 @@ mod tests {
         service
     }
 
-    fn wanted(pods: impl IntoIterator<Item = usize>) -> Wanted {
+    fn add(wanted: &mut Wanted, pod: usize) {
         let ports = vec![EndpointPort { port: Some(80), ..EndpointPort::default() }];
-        let endpoint = |number: usize| {
-            let uid = format!("{number:04}");
-            let target = ObjectReference { uid: Some(uid.clone()), ..ObjectReference::default() };
-            (uid, Endpoint { target_ref: Some(target), ..Endpoint::default() })
-        };
-        [(port_key(&ports), (ports, pods.into_iter().map(endpoint).collect()))].into()
+        let target = ObjectReference { uid: Some(format!("{pod:04}")), ..ObjectReference::default() };
+        wanted.insert(ports, Endpoint { target_ref: Some(target), ..Endpoint::default() });
+    }
+
+    fn wanted(pods: impl IntoIterator<Item = usize>) -> Wanted {
+        let mut wanted = Wanted::default();
+        pods.into_iter().for_each(|pod| add(&mut wanted, pod));
+        wanted
     }
 
     /// Applies changes as the API server would.
@@ -246,29 +252,64 @@ mod tests {
     #[test]
     fn slices_hold_a_hundred_endpoints_and_are_filled_first() {
         let mut slices = Vec::new();
-        apply(&mut slices, changes(&service(), &[], wanted(0..250)));
+        apply(&mut slices, changes(&service(), &[], &mut wanted(0..250)));
         assert_eq!(sizes(&slices), [100, 100, 50]);
-        assert_eq!(changes(&service(), &slices, wanted(0..250)), Changes::default());
-        let more = changes(&service(), &slices, wanted(0..260));
+        assert_eq!(changes(&service(), &slices, &mut wanted(0..250)), Changes::default());
+        let more = changes(&service(), &slices, &mut wanted(0..260));
         assert_eq!((more.create.len(), more.update.len()), (0, 1));
         apply(&mut slices, more);
         assert_eq!(sizes(&slices), [100, 100, 60]);
         // An endpoint of the first slice is replaced: only that slice is written.
-        let swapped = changes(&service(), &slices, wanted((1..260).chain([999])));
+        let swapped = changes(&service(), &slices, &mut wanted((1..260).chain([999])));
         assert_eq!(swapped.update.len(), 1);
         apply(&mut slices, swapped);
         assert_eq!(sizes(&slices), [100, 100, 60]);
     }
 
     #[test]
+    fn skipping_verified_slices_changes_no_write() {
+        let mut pods: BTreeSet<usize> = (0..250).collect();
+        let (mut kept, mut slices) = (wanted(0..250), Vec::new());
+        for round in 1..60 {
+            let pod = round * 37 % 400;
+            if pods.remove(&pod) {
+                kept.remove(&format!("{pod:04}"));
+            } else {
+                pods.insert(pod);
+                add(&mut kept, pod);
+            }
+            let writes = changes(&service(), &slices, &mut kept);
+            assert_eq!(writes, changes(&service(), &slices, &mut wanted(pods.clone())), "round {round}");
+            // Some writes fail, and somebody else copies endpoints between slices or deletes one.
+            match round % 9 {
+                3 => {}
+                5 => {
+                    Arc::make_mut(&mut slices[0]).endpoints = slices[1].endpoints.as_ref().map(|all| all[..1].to_vec())
+                }
+                8 => drop(slices.pop()),
+                _ => apply(&mut slices, writes),
+            }
+        }
+    }
+
+    #[test]
+    fn a_change_leaves_the_other_slices_unread() {
+        let (mut kept, mut slices) = (wanted(0..500), Vec::new());
+        apply(&mut slices, changes(&service(), &[], &mut kept));
+        assert_eq!(changes(&service(), &slices, &mut kept), Changes::default());
+        kept.remove("0250");
+        assert_eq!(kept.0.values().map(|group| group.pending.len()).sum::<usize>(), MAX_ENDPOINTS - 1);
+    }
+
+    #[test]
     fn a_service_without_endpoints_keeps_one_empty_slice_under_its_old_name() {
         let mut slices = Vec::new();
-        apply(&mut slices, changes(&service(), &[], wanted([1])));
+        apply(&mut slices, changes(&service(), &[], &mut wanted([1])));
         let name = slices[0].metadata.name().to_owned();
-        let emptied = changes(&service(), &slices, Wanted::new());
+        let emptied = changes(&service(), &slices, &mut Wanted::default());
         apply(&mut slices, emptied);
         assert_eq!(sizes(&slices), [0]);
         assert_eq!(slices[0].metadata.name(), name);
-        assert_eq!(changes(&service(), &slices, Wanted::new()), Changes::default());
+        assert_eq!(changes(&service(), &slices, &mut Wanted::default()), Changes::default());
     }
 }
