@@ -8,6 +8,7 @@ use podlab_session::Session;
 const KUBECTL: &str = "kubectl ";
 /// Commands that change nothing.
 const READ_ONLY: [&str; 6] = ["get ", "describe ", "logs ", "events", "top ", "rollout status "];
+const READ_ONLY_DCIM: [&str; 5] = ["dcim status", "dcim racks", "dcim servers", "dcim repairs", "dcim help"];
 const READ_ONLY_IN_CONTAINER: [&str; 6] = [" ls", " cat", " env", " wget", " curl", " ps"];
 
 /// The commands of the present step and of its hints that were taken. Before them come read-only commands of the previous step
@@ -51,7 +52,7 @@ fn commands_of(context: &ScreenContext<'_>, step: &Step) -> Vec<String> {
 /// Whether a line of code in a story is meant for the prompt.
 #[must_use]
 pub fn is_command(line: &str) -> bool {
-    [KUBECTL, "vi ", "cat ", "ssh ", "scp "].iter().any(|word| line.starts_with(word))
+    [KUBECTL, "vi ", "cat ", "ssh ", "scp ", "dcim "].iter().any(|word| line.starts_with(word))
 }
 
 fn parse_commands<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
@@ -72,6 +73,6 @@ fn is_read_only(command: &str) -> bool {
     let is_safe = |inside: &str| READ_ONLY_IN_CONTAINER.iter().any(|word| inside.starts_with(word));
     let is_dry = command.contains(" --dry-run");
     is_dry
-        || READ_ONLY.iter().any(|word| command.starts_with(word))
+        || READ_ONLY.iter().chain(&READ_ONLY_DCIM).any(|word| command.starts_with(word))
         || inside.is_some_and(|(_, inside)| is_safe(inside))
 }
