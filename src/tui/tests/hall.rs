@@ -11,8 +11,9 @@ fn the_hall_zooms_to_a_rack_a_server_and_its_pods() {
     app.attach(Session::open(catalog::find("pdu-gone").unwrap().unwrap(), 1).unwrap());
     app.settle();
     for (keys, expected) in [
-        ("wait:6s", "8 running  4 no power"),
-        ("2", "Failed: pdu-2"),
+        ("wait:6s", "8 running  4 no power  Nodes:  12 Ready"),
+        (";", "$ dcim status"),
+        ("esc 2", "Failed: pdu-2"),
         ("tab", "▶75"),
         ("tab tab", "A 6.8.0-45-generic (12)"),
         ("right enter", "r2-2"),

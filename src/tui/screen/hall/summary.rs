@@ -78,7 +78,10 @@ pub(super) fn repairs(context: &ScreenContext<'_>, hall: &Hall) -> Line<'static>
 /// Draws the counts into the lower edge of the frame at `area`, for screens without space for the racks.
 pub(crate) fn draw_strip(context: &ScreenContext<'_>, hall: &Hall, area: Rect, buffer: &mut Buffer) {
     let mut strip = servers(context, hall);
-    strip.spans.extend(nodes(context, &Readings::new(context, hall)).spans.into_iter().skip(1));
+    let nodes = nodes(context, &Readings::new(context, hall));
     let edge = Rect { x: area.x + 2, width: area.width.saturating_sub(4), ..area };
+    // The label of the nodes gives way to their counts.
+    let is_tight = strip.width() + nodes.width() > usize::from(edge.width);
+    strip.spans.extend(nodes.spans.into_iter().skip(usize::from(is_tight)));
     text::put(buffer, edge, area.height.saturating_sub(1), &strip);
 }
