@@ -80,21 +80,22 @@ spec:
   - say:
       en: |
         Both power feeds failed. They are back, but the PDUs and the cooling have to be started by hand, and kubectl gets no
-        answer. Eight servers and one control-plane node stand in for the full hall.
+        answer. The nodes still count as Ready, because nothing is running that could update them. Eight servers and one
+        control-plane node stand in for the hall's 5,000.
 
             dcim status
             dcim racks
 
         **Your task:** use `dcim power on` to start the row with the control plane, including its cooling.
       zh-Hant: |
-        兩路供電同時中斷。現在電來了，但 PDU 和冷卻系統都要手動啟動，kubectl 也得不到回應。這一課用八台伺服器和一個控制平面節點代表完整的機房。
+        兩路供電同時中斷。現在電來了，但 PDU 和冷卻系統都要手動啟動，kubectl 也得不到回應。節點仍然顯示 Ready，因為沒有任何元件能更新它們。這一課用八台伺服器和一個控制平面節點代表機房的 5,000 台。
 
             dcim status
             dcim racks
 
         **任務**：用 `dcim power on` 啟動控制平面所在的那一排，包括它的冷卻系統。
       zh-Hans: |
-        两路供电同时中断。现在电来了，但 PDU 和冷却系统都要手动启动，kubectl 也得不到响应。这一课用八台服务器和一个控制平面节点代表完整的机房。
+        两路供电同时中断。现在电来了，但 PDU 和冷却系统都要手动启动，kubectl 也得不到响应。节点仍然显示 Ready，因为没有任何组件能更新它们。这一课用八台服务器和一个控制平面节点代表机房的 5,000 台。
 
             dcim status
             dcim racks
@@ -195,7 +196,8 @@ spec:
 
         The disks are intact, and there is an off-site copy of one image, `mirror.example/registry:3`.
 
-        **Your task:** get the registry running, and then `shop`.
+        **Your task:** get the registry running, and then `shop`. A failed Pod waits up to five minutes before it tries
+        again; a new Pod tries at once.
       zh-Hant: |
         每個節點都是 Ready，卻沒有任何容器啟動。所有映像檔都來自 `registry.hall.example`，而它就跑在這個叢集裡。
 
@@ -204,7 +206,7 @@ spec:
 
         磁碟都沒有損壞，另外在機房外還有一份映像檔：`mirror.example/registry:3`。
 
-        **任務**：先讓 registry 跑起來，然後是 `shop`。
+        **任務**：先讓 registry 跑起來，然後是 `shop`。失敗的 Pod 最多要等五分鐘才會重試，新的 Pod 則會立刻嘗試。
       zh-Hans: |
         每个节点都是 Ready，却没有任何容器启动。所有镜像都来自 `registry.hall.example`，而它就跑在这个集群里。
 
@@ -213,7 +215,7 @@ spec:
 
         磁盘都没有损坏，另外在机房外还有一份镜像：`mirror.example/registry:3`。
 
-        **任务**：先让 registry 跑起来，然后是 `shop`。
+        **任务**：先让 registry 跑起来，然后是 `shop`。失败的 Pod 最多要等五分钟才会重试，新的 Pod 则会立刻尝试。
     goal:
       title:
         en: The registry and four shop Pods are ready
@@ -228,10 +230,9 @@ spec:
       zh-Hant: registry 自己的映像檔是從哪裡來的？
       zh-Hans: registry 自己的镜像是从哪里来的？
     - en: >-
-        Use the mirror, or the copy on the node's disk (`imagePullPolicy: IfNotPresent`). Failed pulls are retried within
-        five minutes; new Pods try at once.
-      zh-Hant: "改用機房外的那一份，或是節點磁碟上的那一份（`imagePullPolicy: IfNotPresent`）。拉取失敗後最多五分鐘會重試，新的 Pod 則會立刻拉取。"
-      zh-Hans: "改用机房外的那一份，或是节点磁盘上的那一份（`imagePullPolicy: IfNotPresent`）。拉取失败后最多五分钟会重试，新的 Pod 则会立刻拉取。"
+        Use the mirror, or the copy on the node's disk (`imagePullPolicy: IfNotPresent`).
+      zh-Hant: "改用機房外的那一份，或是節點磁碟上的那一份（`imagePullPolicy: IfNotPresent`）。"
+      zh-Hans: "改用机房外的那一份，或是节点磁盘上的那一份（`imagePullPolicy: IfNotPresent`）。"
     - en: >-
         Type: `kubectl set image -n registry deployment/registry registry=mirror.example/registry:3`, then `kubectl delete
         pods -l app=shop`
@@ -299,15 +300,34 @@ spec:
       - Write down the order and rehearse it: cooling, control plane, registry and DNS, applications.
       - Keep whatever the first steps need outside the cluster, including that document.
       - Start a real hall row by row. podlab doesn't simulate the inrush current, or a registry overloaded by 5,000 pulls.
+
+      **At full size:** `podlab play hall` opens all 5,000 servers. Its control plane and registry are elsewhere, so only
+      power and cooling matter. Cause a blackout, then start the first 1,000 servers:
+
+          dcim power off feed-a feed-b
+          dcim power on feed-a feed-b
+          dcim power on cooling-1 pdu-1 pdu-2
     zh-Hant: |
       **從來沒停過的系統，可能根本啟動不了**。每次滾動更新時，都是舊的 registry Pod 提供新 Pod 的映像檔，循環依賴因此一直沒被發現。
 
       - 寫下啟動順序並實際演練：冷卻、控制平面、registry 和 DNS、應用程式。
       - 前幾步需要的東西都要放在叢集之外，包括這份手冊。
       - 真實的機房要一排一排啟動。podlab 沒有模擬開機瞬間的大電流，也沒有模擬 5,000 次拉取壓垮 registry 的情況。
+
+      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。它的控制平面和 registry 都在別處，所以只需要處理電源和冷卻。製造一次停電，再啟動前 1,000 台：
+
+          dcim power off feed-a feed-b
+          dcim power on feed-a feed-b
+          dcim power on cooling-1 pdu-1 pdu-2
     zh-Hans: |
       **从来没停过的系统，可能根本启动不了**。每次滚动更新时，都是旧的 registry Pod 提供新 Pod 的镜像，循环依赖因此一直没被发现。
 
       - 写下启动顺序并实际演练：冷却、控制平面、registry 和 DNS、应用程序。
       - 前几步需要的东西都要放在集群之外，包括这份手册。
       - 真实的机房要一排一排启动。podlab 没有模拟开机瞬间的大电流，也没有模拟 5,000 次拉取压垮 registry 的情况。
+
+      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。它的控制平面和 registry 都在别处，所以只需要处理电源和冷却。制造一次停电，再启动前 1,000 台：
+
+          dcim power off feed-a feed-b
+          dcim power on feed-a feed-b
+          dcim power on cooling-1 pdu-1 pdu-2

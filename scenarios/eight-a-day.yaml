@@ -49,7 +49,7 @@ spec:
 
             dcim repairs
 
-        **Your task:** find a broken server and have it repaired.
+        **Your task:** find a broken server and report it with `dcim repair SERVER`. The repair takes about 20 seconds.
       zh-Hant: |
         完整的機房有 5,000 台伺服器。這一課只有 12 台，老化速度是實際的 50,000 倍，大約每 90 秒壞一台。維修也從幾小時縮短成幾十秒。
 
@@ -57,7 +57,7 @@ spec:
 
             dcim repairs
 
-        **任務**：找出一台壞掉的伺服器，把它送修。
+        **任務**：找出一台壞掉的伺服器，用 `dcim repair SERVER` 報修。維修大約要 20 秒。
       zh-Hans: |
         完整的机房有 5,000 台服务器。这一课只有 12 台，老化速度是实际的 50,000 倍，大约每 90 秒坏一台。维修也从几小时缩短成几十秒。
 
@@ -65,7 +65,7 @@ spec:
 
             dcim repairs
 
-        **任务**：找出一台坏掉的服务器，把它送修。
+        **任务**：找出一台坏掉的服务器，用 `dcim repair SERVER` 报修。维修大约要 20 秒。
     predict:
       ask:
         en: If a server fails once in 20 months, how often does one of 5,000 fail?
@@ -109,21 +109,22 @@ spec:
             dcim repairs
             dcim help
 
-        **Your task:** have broken servers reported automatically, and get at least five spare boards in stock.
+        **Your task:** have broken servers reported automatically, and get at least five spare boards in stock. Waiting
+        repairs use up boards too.
       zh-Hant: |
         沒有人想一天做八次這種事。而且還有另一個問題，看看備品的庫存：
 
             dcim repairs
             dcim help
 
-        **任務**：讓壞掉的伺服器自動報修，並讓主機板的庫存至少有五片。
+        **任務**：讓壞掉的伺服器自動報修，並讓主機板的庫存至少有五片。等待中的維修也會用掉主機板。
       zh-Hans: |
         没有人想一天做八次这种事。而且还有另一个问题，看看备件的库存：
 
             dcim repairs
             dcim help
 
-        **任务**：让坏掉的服务器自动报修，并让主板的库存至少有五片。
+        **任务**：让坏掉的服务器自动报修，并让主板的库存至少有五片。等待中的维修也会用掉主板。
     predict:
       ask:
         en: Which of these should wake the engineer on call?
@@ -151,9 +152,9 @@ spec:
     - en: A repair needs a report, a technician and a part.
       zh-Hant: 維修需要三件事：報修、技術人員和零件。
       zh-Hans: 维修需要三件事：报修、技术人员和零件。
-    - en: Use `dcim auto-repair` and `dcim order`. Servers that are already waiting use up boards too.
-      zh-Hant: 使用 `dcim auto-repair` 和 `dcim order`。已經在等的伺服器也會用掉主機板。
-      zh-Hans: 使用 `dcim auto-repair` 和 `dcim order`。已经在等的服务器也会用掉主板。
+    - en: Use `dcim auto-repair …` and `dcim order …`.
+      zh-Hant: 使用 `dcim auto-repair …` 和 `dcim order …`。
+      zh-Hans: 使用 `dcim auto-repair …` 和 `dcim order …`。
     - en: "Type: `dcim auto-repair on`, then `dcim order boards 30`"
       zh-Hant: 輸入：`dcim auto-repair on`，然後 `dcim order boards 30`
       zh-Hans: 输入：`dcim auto-repair on`，然后 `dcim order boards 30`
@@ -238,7 +239,11 @@ spec:
       - Automate the reports, and alert on the failure rate and the length of the queue.
       - Run N+2 replicas: one server may be in maintenance when another fails.
 
-      `podlab play hall` opens all 5,000 servers.
+      **At full size:** `podlab play hall` opens all 5,000 servers. A day's failures take four minutes there. Stop the
+      repairs and watch the queue grow:
+
+          dcim auto-repair off
+          dcim repairs
     zh-Hant: |
       **在大型叢集裡，故障是常態**。要針對故障率做規劃，而不是單一事件。
 
@@ -246,7 +251,10 @@ spec:
       - 報修要自動化；告警要看故障率和佇列長度。
       - 副本數用 N+2：一台在維護的時候，另一台可能剛好壞掉。
 
-      `podlab play hall` 會打開全部 5,000 台伺服器。
+      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。在那裡，一天的故障只需要四分鐘。停止報修，看佇列怎麼變長：
+
+          dcim auto-repair off
+          dcim repairs
     zh-Hans: |
       **在大型集群里，故障是常态**。要针对故障率做规划，而不是单一事件。
 
@@ -254,4 +262,7 @@ spec:
       - 报修要自动化；告警要看故障率和队列长度。
       - 副本数用 N+2：一台在维护的时候，另一台可能刚好坏掉。
 
-      `podlab play hall` 会打开全部 5,000 台服务器。
+      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。在那里，一天的故障只需要四分钟。停止报修，看队列怎么变长：
+
+          dcim auto-repair off
+          dcim repairs

@@ -156,17 +156,17 @@ spec:
   - say:
       en: |
         So far, all nodes have been in one zone. **Your task:** make the hall a zone of its own, repeat the outage as a
-        drill, and watch the hall view (`2`).
+        drill, and watch the hall view (`2`) for about 80 seconds (`+` speeds up time).
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall
             dcim power off uplink
       zh-Hant: |
-        到目前為止，所有節點都在同一個 zone。**任務**：把機房設成獨立的 zone，再演練一次同樣的故障，並觀察機房畫面（`2`）。
+        到目前為止，所有節點都在同一個 zone。**任務**：把機房設成獨立的 zone，再演練一次同樣的故障，並觀察機房畫面（`2`）大約 80 秒（`+` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall
             dcim power off uplink
       zh-Hans: |
-        到目前为止，所有节点都在同一个 zone。**任务**：把机房设成独立的 zone，再演练一次同样的故障，并观察机房画面（`2`）。
+        到目前为止，所有节点都在同一个 zone。**任务**：把机房设成独立的 zone，再演练一次同样的故障，并观察机房画面（`2`）大约 80 秒（`+` 可以加速）。
 
             kubectl label nodes -l hall/rack topology.kubernetes.io/zone=hall
             dcim power off uplink
@@ -283,6 +283,11 @@ spec:
       | 55% or more of a zone | one every 100 s; none in a zone of up to 50 nodes |
       | a whole zone | one every 10 s |
       | all zones completely | none |
+
+      **At full size:** `podlab play hall` opens all 5,000 servers. No node stands outside that hall, so the table's last
+      row applies:
+
+          dcim power off uplink
     zh-Hant: |
       **所有東西同時故障時，先懷疑連線**。確認使用者的流量，恢復連線，什麼都不要刪。
 
@@ -292,6 +297,10 @@ spec:
       | zone 的 55% 以上 | 每 100 秒一個；50 個節點以下則不加 |
       | 整個 zone | 每 10 秒一個 |
       | 所有 zone 的全部節點 | 不加 |
+
+      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。那裡沒有機房以外的節點，所以適用表格的最後一列：
+
+          dcim power off uplink
     zh-Hans: |
       **所有东西同时故障时，先怀疑连接**。确认用户的流量，恢复连接，什么都不要删。
 
@@ -301,3 +310,7 @@ spec:
       | zone 的 55% 以上 | 每 100 秒一个；50 个节点以下则不加 |
       | 整个 zone | 每 10 秒一个 |
       | 所有 zone 的全部节点 | 不加 |
+
+      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。那里没有机房以外的节点，所以适用表格的最后一行：
+
+          dcim power off uplink

@@ -64,34 +64,34 @@ spec:
   - say:
       en: |
         Kernel `6.8.0-50` fixes a security hole. Three racks of 2 servers stand in for 200 racks of 25, and a reboot takes
-        only 15 seconds.
+        only 15 to 20 seconds.
 
         `dcim patch KERNEL rack-N` installs a kernel and reboots the rack at once. It doesn't move any Pods.
 
             kubectl get nodes -L hall/rack
 
-        **Your task:** try the kernel on **rack 1** only. In this lesson, no server may go down while it has Pods.
+        **Your task:** try `6.8.0-50` on **rack 1** only. In this lesson, no server may go down while it has Pods.
       zh-Hant: |
-        核心 `6.8.0-50` 修正了一個安全漏洞。這一課用 3 個機櫃、每櫃 2 台，代表 200 個機櫃、每櫃 25 台；重新開機只要 15 秒。
+        核心 `6.8.0-50` 修正了一個安全漏洞。這一課用 3 個機櫃、每櫃 2 台，代表 200 個機櫃、每櫃 25 台；重新開機只要 15 到 20 秒。
 
         `dcim patch KERNEL rack-N` 會安裝核心，並立刻讓整櫃重新開機，但不會搬走任何 Pod。
 
             kubectl get nodes -L hall/rack
 
-        **任務**：只在 **1 號機櫃**試用這個核心。在這一課裡，伺服器上還有 Pod 時就不可以停機。
+        **任務**：只在 **1 號機櫃**試用 `6.8.0-50`。在這一課裡，伺服器上還有 Pod 時就不可以停機。
       zh-Hans: |
-        内核 `6.8.0-50` 修正了一个安全漏洞。这一课用 3 个机柜、每柜 2 台，代表 200 个机柜、每柜 25 台；重启只要 15 秒。
+        内核 `6.8.0-50` 修正了一个安全漏洞。这一课用 3 个机柜、每柜 2 台，代表 200 个机柜、每柜 25 台；重启只要 15 到 20 秒。
 
         `dcim patch KERNEL rack-N` 会安装内核，并立刻让整柜重启，但不会搬走任何 Pod。
 
             kubectl get nodes -L hall/rack
 
-        **任务**：只在 **1 号机柜**试用这个内核。在这一课里，服务器上还有 Pod 时就不可以停机。
+        **任务**：只在 **1 号机柜**试用 `6.8.0-50`。在这一课里，服务器上还有 Pod 时就不可以停机。
     goal:
       title:
-        en: Rack 1 has booted the new kernel
-        zh-Hant: 1 號機櫃已用新的核心開機
-        zh-Hans: 1 号机柜已用新的内核开机
+        en: Rack 1 has booted kernel 6.8.0-50
+        zh-Hant: 1 號機櫃已用核心 6.8.0-50 開機
+        zh-Hans: 1 号机柜已用内核 6.8.0-50 开机
       expr: servers().all(s, s.rack != 1 || (s.kernel == '6.8.0-50' && s.state != 'rebooting'))
     hints:
     - en: Move the Pods away before the reboot.
@@ -166,24 +166,24 @@ spec:
       en: |
         To patch 200 racks in a 40-hour week, you have 12 minutes for each. One blocked drain would ruin that plan.
 
-            kubectl get pdb -A
+            kubectl get pdb
 
         **Your task:** make every budget allow a disruption. `billing` must always keep one Pod available.
       zh-Hant: |
         要在一週 40 小時內更新 200 個機櫃，每櫃只有 12 分鐘。只要有一次 drain 卡住，進度就趕不上。
 
-            kubectl get pdb -A
+            kubectl get pdb
 
         **任務**：讓每個預算都允許至少一次中斷。`billing` 必須隨時保有一個可用的 Pod。
       zh-Hans: |
         要在一周 40 小时内更新 200 个机柜，每柜只有 12 分钟。只要有一次 drain 卡住，进度就赶不上。
 
-            kubectl get pdb -A
+            kubectl get pdb
 
         **任务**：让每个预算都允许至少一次中断。`billing` 必须随时保有一个可用的 Pod。
     goal:
       title:
-        en: Both budgets allow a disruption and still protect a Pod
+        en: Both budgets allow a disruption and keep a Pod
         zh-Hant: 兩個預算都允許中斷，也都仍有保護作用
         zh-Hans: 两个预算都允许中断，也都仍有保护作用
       expr: poddisruptionbudgets('default').filter(b, b.status.disruptionsAllowed > 0 && b.status.desiredHealthy > 0).size() >= 2
@@ -285,6 +285,12 @@ spec:
       - Turn off unattended upgrades that run at the same time on every server.
       - Look for budgets that allow no disruption before the maintenance begins.
       - Treat DaemonSets the same way: one update means 5,000 image pulls, so keep `maxUnavailable` small.
+
+      **At full size:** `podlab play hall` opens all 5,000 servers. Try the faulty kernel on a rack of 25, or on `all` to
+      see what the canary prevents:
+
+          kubectl drain -l hall/rack=1
+          dcim patch 6.8.0-50 rack-1
     zh-Hant: |
       **同時套用到所有地方的變更，會讓任何冗餘都失效**。
 
@@ -292,6 +298,11 @@ spec:
       - 關掉在每台伺服器上同時進行的自動更新。
       - 維護開始之前，先找出不允許任何中斷的預算。
       - DaemonSet 也一樣：更新一次就要拉取 5,000 次映像檔，所以 `maxUnavailable` 要設小一點。
+
+      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。在一櫃 25 台上試用有問題的核心，或改用 `all`，看看金絲雀避免了什麼：
+
+          kubectl drain -l hall/rack=1
+          dcim patch 6.8.0-50 rack-1
     zh-Hans: |
       **同时应用到所有地方的变更，会让任何冗余都失效**。
 
@@ -299,3 +310,8 @@ spec:
       - 关掉在每台服务器上同时进行的自动更新。
       - 维护开始之前，先找出不允许任何中断的预算。
       - DaemonSet 也一样：更新一次就要拉取 5,000 次镜像，所以 `maxUnavailable` 要设小一点。
+
+      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。在一柜 25 台上试用有问题的内核，或改用 `all`，看看金丝雀避免了什么：
+
+          kubectl drain -l hall/rack=1
+          dcim patch 6.8.0-50 rack-1

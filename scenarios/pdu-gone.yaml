@@ -66,19 +66,19 @@ spec:
             dcim status
 
         Pods are evicted only from nodes with a `NoExecute` taint. Open the hall view (`2`), speed up time (`+`) and watch
-        those taints being added.
+        those taints being added, then come back (`1`).
       zh-Hant: |
         一台配電單元（PDU）故障了，要六小時才能修好。在完整的機房裡，它供電給 5,000 台中的 500 台；這裡是 12 台中的 4 台，Kubernetes 的計時則沒有縮短。
 
             dcim status
 
-        節點有了 `NoExecute` taint，上面的 Pod 才會被驅逐。打開機房畫面（`2`），加快時間（`+`），看這些 taint 怎麼加上去。
+        節點有了 `NoExecute` taint，上面的 Pod 才會被驅逐。打開機房畫面（`2`），加快時間（`+`），看這些 taint 怎麼加上去，再回到這裡（`1`）。
       zh-Hans: |
         一台配电单元（PDU）故障了，要六小时才能修好。在完整的机房里，它供电给 5,000 台中的 500 台；这里是 12 台中的 4 台，Kubernetes 的计时则没有缩短。
 
             dcim status
 
-        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。打开机房画面（`2`），加快时间（`+`），看这些污点怎么加上去。
+        节点有了 `NoExecute` 污点，上面的 Pod 才会被驱逐。打开机房画面（`2`），加快时间（`+`），看这些污点怎么加上去，再回到这里（`1`）。
     predict:
       ask:
         en: How long would it take to taint 500 dead nodes?
@@ -124,21 +124,22 @@ spec:
             dcim servers pdu-2
             kubectl get nodes -L hall/pdu
 
-        **Your task:** tell Kubernetes that these nodes are out of service, so that their Pods are removed right away.
+        **Your task:** give the dead nodes the taint `node.kubernetes.io/out-of-service:NoExecute`. Kubernetes then
+        removes their Pods without waiting for the kubelets.
       zh-Hant: |
         這個速率限制是為了防止誤判，但這次是真的斷電：
 
             dcim servers pdu-2
             kubectl get nodes -L hall/pdu
 
-        **任務**：告訴 Kubernetes 這些節點已經停止服務，讓上面的 Pod 立刻被移除。
+        **任務**：替斷電的節點加上 `node.kubernetes.io/out-of-service:NoExecute` taint，Kubernetes 就會直接移除上面的 Pod，不再等 kubelet。
       zh-Hans: |
         这个速率限制是为了防止误判，但这次是真的断电：
 
             dcim servers pdu-2
             kubectl get nodes -L hall/pdu
 
-        **任务**：告诉 Kubernetes 这些节点已经停止服务，让上面的 Pod 立刻被移除。
+        **任务**：给断电的节点加上 `node.kubernetes.io/out-of-service:NoExecute` 污点，Kubernetes 就会直接移除上面的 Pod，不再等 kubelet。
     goal:
       title:
         en: No Pods are left on the dead nodes
@@ -149,9 +150,9 @@ spec:
     - en: A drain would wait for kubelets that can't answer.
       zh-Hant: drain 會一直等那些無法回應的 kubelet。
       zh-Hans: drain 会一直等那些无法响应的 kubelet。
-    - en: Use the taint `node.kubernetes.io/out-of-service`, and select the nodes by label.
-      zh-Hant: 使用 `node.kubernetes.io/out-of-service` taint，並用標籤選擇節點。
-      zh-Hans: 使用 `node.kubernetes.io/out-of-service` 污点，并用标签选择节点。
+    - en: Use `kubectl taint nodes`, and select the nodes by label.
+      zh-Hant: 使用 `kubectl taint nodes`，並用標籤選擇節點。
+      zh-Hans: 使用 `kubectl taint nodes`，并用标签选择节点。
     - en: "Type: `kubectl taint nodes -l hall/pdu=2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`"
       zh-Hant: 輸入：`kubectl taint nodes -l hall/pdu=2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`
       zh-Hans: 输入：`kubectl taint nodes -l hall/pdu=2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`
@@ -160,20 +161,23 @@ spec:
         The replacements are Pending. Each Pod needs a whole server, and there are eight servers for twelve Pods. Customers
         depend on `checkout`; `reports` can wait.
 
-            kubectl get deployments,priorityclasses
+            kubectl get deployments
+            kubectl get priorityclasses
 
         **Your task:** run all six `checkout` Pods without pdu-2 and without lowering their requests. Leave the other two
         servers to `reports`.
       zh-Hant: |
         補上的 Pod 都是 Pending。每個 Pod 需要一整台伺服器，現在十二個 Pod 只有八台可用。顧客需要 `checkout`，`reports` 則可以等。
 
-            kubectl get deployments,priorityclasses
+            kubectl get deployments
+            kubectl get priorityclasses
 
         **任務**：不靠 pdu-2，也不調低 requests，讓六個 `checkout` Pod 都跑起來。剩下的兩台留給 `reports`。
       zh-Hans: |
         补上的 Pod 都是 Pending。每个 Pod 需要一整台服务器，现在十二个 Pod 只有八台可用。顾客需要 `checkout`，`reports` 则可以等。
 
-            kubectl get deployments,priorityclasses
+            kubectl get deployments
+            kubectl get priorityclasses
 
         **任务**：不靠 pdu-2，也不调低 requests，让六个 `checkout` Pod 都跑起来。剩下的两台留给 `reports`。
     goal:
@@ -235,6 +239,11 @@ spec:
 
       Not simulated here: replicated storage starts copying the lost servers' data, which can overload the rest. Delay and
       throttle that rebuild.
+
+      **At full size:** `podlab play hall` opens all 5,000 servers. Switch off 500 of them, and watch how slowly the
+      taints are added:
+
+          dcim power off pdu-2
     zh-Hant: |
       **防止誤判的速率限制，也會拖慢真正的復原**。
 
@@ -243,6 +252,10 @@ spec:
       - 優先權要在故障之前設好：修改它會換掉每一個 Pod。
 
       這裡沒有模擬的是：多副本的儲存系統會開始重建失去的資料，可能拖垮其他伺服器。重建應該延後並限速。
+
+      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。關掉其中 500 台，看 taint 加得有多慢：
+
+          dcim power off pdu-2
     zh-Hans: |
       **防止误判的速率限制，也会拖慢真正的恢复**。
 
@@ -251,3 +264,7 @@ spec:
       - 优先级要在故障之前设好：修改它会换掉每一个 Pod。
 
       这里没有模拟的是：多副本的存储系统会开始重建失去的数据，可能拖垮其他服务器。重建应该延后并限速。
+
+      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。关掉其中 500 台，看污点加得有多慢：
+
+          dcim power off pdu-2

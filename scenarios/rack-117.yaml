@@ -266,6 +266,11 @@ spec:
       - Kubernetes stops sending traffic to a dead rack within a minute. A rack that loses packets stays in service until you drain it.
 
       In podlab, packet loss spares the heartbeats. Real nodes may also flap between Ready and NotReady.
+
+      **At full size:** `podlab play hall` opens all 5,000 servers. Cut off a rack there, and 25 nodes become NotReady
+      within a minute:
+
+          dcim power off switch-117
     zh-Hant: |
       **機櫃是一個故障域**：裡面的伺服器共用交換器和電源。
 
@@ -274,6 +279,10 @@ spec:
       - 機櫃完全失聯時，Kubernetes 一分鐘內就不再送流量過去；只是封包遺失的機櫃，則會一直服務到你清空它。
 
       在 podlab 裡，封包遺失不影響心跳。真實的節點還可能在 Ready 和 NotReady 之間反覆變化。
+
+      **完整規模**：`podlab play hall` 會打開全部 5,000 台伺服器。在那裡切斷一個機櫃，一分鐘內就有 25 個節點變成 NotReady：
+
+          dcim power off switch-117
     zh-Hans: |
       **机柜是一个故障域**：里面的服务器共用交换机和电源。
 
@@ -282,3 +291,7 @@ spec:
       - 机柜完全失联时，Kubernetes 一分钟内就不再送流量过去；只是丢包的机柜，则会一直服务到你清空它。
 
       在 podlab 里，丢包不影响心跳。真实的节点还可能在 Ready 和 NotReady 之间反复变化。
+
+      **完整规模**：`podlab play hall` 会打开全部 5,000 台服务器。在那里切断一个机柜，一分钟内就有 25 个节点变成 NotReady：
+
+          dcim power off switch-117
