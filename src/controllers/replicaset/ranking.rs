@@ -14,6 +14,7 @@ const DELETION_COST: &str = "controller.kubernetes.io/pod-deletion-cost";
 
 /// At most this many Pods are named in the trace.
 const TOLD_MAX: usize = 3;
+const INSERTION_SORT_MAX: usize = 20;
 
 /// Why one Pod is deleted before another, in the order of comparison. The trace shows the names of the variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -39,7 +40,7 @@ pub fn pods_to_delete(pods: &[Arc<Pod>], related: &[Arc<Pod>], count: usize, now
     let mut pods = pods.to_vec();
     if count < pods.len() {
         let pods_per_node = PodsPerNode::of(related);
-        pods.sort_by(|one, two| compare(one, two, &pods_per_node, now).0);
+        sort(&mut pods, &|one, two| compare(one, two, &pods_per_node, now).0.is_lt());
         pods.truncate(count);
     }
     pods
@@ -49,7 +50,7 @@ pub fn pods_to_delete(pods: &[Arc<Pod>], related: &[Arc<Pod>], count: usize, now
 #[must_use]
 pub fn order(pods: &[Arc<Pod>], related: &[Arc<Pod>], now: SimTime) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
     let (mut pods, pods_per_node) = (pods.to_vec(), PodsPerNode::of(related));
-    pods.sort_by(|one, two| compare(one, two, &pods_per_node, now).0);
+    sort(&mut pods, &|one, two| compare(one, two, &pods_per_node, now).0.is_lt());
     let next = pods.iter().skip(1).map(Some).chain([None]);
     let criteria = pods.iter().zip(next).map(|(pod, next)| next.map(|next| compare(pod, next, &pods_per_node, now).1));
     let criteria: Vec<_> = criteria.collect();
@@ -73,6 +74,27 @@ pub fn describe(pods: &[Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimT
     let criterion = |pod: &Arc<Pod>| compare(pod, &stays.0, &pods_per_node, now).1;
     let named = named.zip(&going).map(|(name, pod)| format!("{name} ({:?})", criterion(pod)));
     format!("{}{rest}", named.collect::<Vec<_>>().join(", "))
+}
+
+/// A stable merge sort. Upstream's comparison is not transitive: equal times pass on to the next criterion, but similar ones go by
+/// UID. Go's sort accepts that, and `slice::sort_by` may panic.
+fn sort(pods: &mut Vec<Arc<Pod>>, is_before: &impl Fn(&Pod, &Pod) -> bool) {
+    if pods.len() <= INSERTION_SORT_MAX {
+        for end in 1..pods.len() {
+            let passed = pods[..end].iter().rev().take_while(|other| is_before(&pods[end], other)).count();
+            pods[end - passed..=end].rotate_right(1);
+        }
+        return;
+    }
+    let mut upper = pods.split_off(pods.len() / 2);
+    sort(pods, is_before);
+    sort(&mut upper, is_before);
+    let mut upper = upper.into_iter().peekable();
+    for pod in std::mem::take(pods) {
+        pods.extend(std::iter::from_fn(|| upper.next_if(|other| is_before(other, &pod))));
+        pods.push(pod);
+    }
+    pods.extend(upper);
 }
 
 /// How many Pods of the same owner are on each node.
@@ -177,6 +199,21 @@ mod tests {
             }]);
         }
         pod
+    }
+
+    #[test]
+    fn many_pods_of_similar_age_are_sorted_although_their_order_has_cycles() {
+        let mut random = podlab_engine::Seed(1).stream("ranking");
+        for _ in 0..10 {
+            let similar = |index: usize| {
+                let mut pod = pod(&random.uuid(), "node-1", (index % 10 != 9).then(|| 10 + random.below(2)));
+                pod.metadata.creation_timestamp = Some(time::time(SimTime::from_secs(random.below(2))));
+                Arc::new(pod)
+            };
+            let pods: Vec<_> = (0..110).map(similar).collect();
+            let going = pods_to_delete(&pods, &pods, 98, SimTime::from_secs(1_000));
+            assert_eq!((going.len(), going.iter().position(|pod| pod.is_ready())), (98, Some(11)));
+        }
     }
 
     fn order(pods: Vec<Pod>) -> Vec<String> {
