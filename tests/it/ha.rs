@@ -106,3 +106,14 @@ fn two_of_three_masters_are_enough_and_one_is_not() {
     wait(&mut cluster, 40);
     assert_eq!(count_running(&kubectl(&mut cluster, "get pods")), 4);
 }
+
+#[test]
+fn delete_does_not_wait_for_an_object_that_a_controller_has_made_again() {
+    let mut cluster = cluster_with(1, 1, 1, |_| {});
+    cluster.run_until(SimTime::from_secs(25));
+    kubectl(&mut cluster, "create service clusterip web --tcp=80");
+    kubectl(&mut cluster, "create service clusterip api --tcp=80");
+    cluster.run_until(SimTime::from_secs(30));
+    let output = kubectl(&mut cluster, "delete endpoints web api --timeout=3s");
+    assert!(output.contains("\"web\" deleted") && !output.contains("timed out"), "{output}");
+}

@@ -60,6 +60,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 .map(|it| it.payload)
             {
                 Ok(Payload::Object(object)) => uid = object.meta().uid().to_owned(),
+                Ok(Payload::Status(status)) => uid = status.details.map(|details| details.uid).unwrap_or_default(),
                 Ok(_) => {}
                 Err(failure) if ignores_missing && failure.is(Reason::NotFound) => return Ok(None),
                 Err(failure) => return Err(failure.with_source("deleting", source)),
