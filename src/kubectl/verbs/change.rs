@@ -110,19 +110,12 @@ pub fn patch_each(
 ) -> Result<(), Failure> {
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let mut failures = found.failures;
-    for item in &found.items {
+    session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
-        if let Err(failure) = change(&mut value) {
-            failures.push(failure);
-            continue;
-        }
-        match send_diff(session, &item.object, &value, dry_run) {
-            Ok(None) => {}
-            Ok(Some(value)) => output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)?,
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure),
-        }
-    }
+        change(&mut value)?;
+        let Some(value) = send_diff(session, &item.object, &value, dry_run)? else { return Ok(()) };
+        output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+    })?;
     Failure::aggregate(failures)
 }
 

@@ -66,7 +66,7 @@ pub fn set_unschedulable(
 ) -> Result<(), Failure> {
     let dry_run = DryRun::from_flags(flags)?;
     let verb = if is_cordon { "cordon" } else { "uncordon" };
-    for node in nodes {
+    session.try_each(nodes, |session, node| {
         let name = node.name();
         let is_unchanged = node.get::<Node>().is_some_and(|node| node.is_unschedulable()) == is_cordon;
         let mut operation = if is_unchanged { format!("already {verb}ed") } else { format!("{verb}ed") };
@@ -78,12 +78,13 @@ pub fn set_unschedulable(
                 Err(Failure::Suspended) => return Err(Failure::Suspended),
                 Err(failure) => {
                     session.err_line(&format!("error: unable to {verb} node {name:?}: {}", failure.message()));
-                    continue;
+                    return Ok(());
                 }
             }
         }
         operation.push_str(dry_run.suffix());
         session.line(&format!("node/{name} {operation}"));
-    }
+        Ok(())
+    })?;
     Ok(())
 }

@@ -82,20 +82,16 @@ fn run(session: &mut Session<'_>, flags: &Flags, map: MetadataMap) -> Result<(),
     }
     let found = change::fetch_targets(session, flags, resources)?;
     let mut failures = found.failures;
-    for item in &found.items {
-        if flags.is_true("list") {
-            let value = printed::value(&item.object);
-            for (key, existing) in value["metadata"][map.field()].as_object().into_iter().flatten() {
-                session.line(&format!("{key}={}", existing.as_str().unwrap_or_default()));
-            }
-            continue;
+    session.each(&found.items, &mut failures, |session, item| {
+        if !flags.is_true("list") {
+            return update_object(session, flags, map, item, &set, &removed);
         }
-        match update_object(session, flags, map, item, &set, &removed) {
-            Ok(()) => {}
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure),
+        let value = printed::value(&item.object);
+        for (key, existing) in value["metadata"][map.field()].as_object().into_iter().flatten() {
+            session.line(&format!("{key}={}", existing.as_str().unwrap_or_default()));
         }
-    }
+        Ok(())
+    })?;
     Failure::aggregate(failures)
 }
 

@@ -53,21 +53,14 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let mut failures = found.failures;
-    for item in &found.items {
-        let patched = match dry_run {
-            DryRun::Client => patch_locally(&item.object, type_, &patch),
-            _ => change::send_patch_to(session, &item.object.key(), subresource, type_, patch.clone(), dry_run),
+    session.each(&found.items, &mut failures, |session, item| {
+        let value = match dry_run {
+            DryRun::Client => patch_locally(&item.object, type_, &patch)?,
+            _ => change::send_patch_to(session, &item.object.key(), subresource, type_, patch.clone(), dry_run)?,
         };
-        match patched {
-            Ok(value) => {
-                let is_same = value == printed::value(&item.object);
-                let operation = if is_same { "patched (no change)" } else { "patched" };
-                output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)?;
-            }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure),
-        }
-    }
+        let operation = if value == printed::value(&item.object) { "patched (no change)" } else { "patched" };
+        output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
+    })?;
     Failure::aggregate(failures)
 }
 

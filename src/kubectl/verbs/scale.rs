@@ -46,9 +46,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         let why: Vec<String> = found.failures.iter().map(Failure::message).collect();
         return Err(Failure::client(format!("no objects passed to scale {}", why.join(", ")).trim_end()));
     }
-    for item in &found.items {
-        scale_object(session, flags, item, replicas, current)?;
-    }
+    session.try_each(&found.items, |session, item| scale_object(session, flags, item, replicas, current))?;
     Failure::aggregate(found.failures)
 }
 

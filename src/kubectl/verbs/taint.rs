@@ -49,24 +49,12 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let found = resources::fetch(session, flags, selection)?;
     let mut failures = found.failures;
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
-    for item in &found.items {
+    session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
-        let operation = match update_taints(&mut value, item.object.name(), flags, &added, &removed) {
-            Ok(operation) => operation,
-            Err(failure) => {
-                failures.push(failure);
-                continue;
-            }
-        };
-        match change::send_diff(session, &item.object, &value, dry_run) {
-            Ok(patched) => {
-                let value = patched.unwrap_or(value);
-                output::print_changed(session, &format, Kind::Node, &value, operation, dry_run)?;
-            }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure),
-        }
-    }
+        let operation = update_taints(&mut value, item.object.name(), flags, &added, &removed)?;
+        let value = change::send_diff(session, &item.object, &value, dry_run)?.unwrap_or(value);
+        output::print_changed(session, &format, Kind::Node, &value, operation, dry_run)
+    })?;
     Failure::aggregate(failures)
 }
 

@@ -73,24 +73,11 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     if found.items.is_empty() && failures.is_empty() {
         return if waits_for_deletion { Ok(()) } else { Err(Failure::client("no matching resources found")) };
     }
-    for item in &found.items {
-        let met = wait_for_all(session, &item.object, &conditions, timeout, deadline);
-        match met {
-            Ok(()) => {
-                let value = printed::value(&item.object);
-                output::print_changed(
-                    session,
-                    &Format::from_flags(flags)?,
-                    item.object.kind(),
-                    &value,
-                    "condition met",
-                    DryRun::None,
-                )?;
-            }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure),
-        }
-    }
+    session.each(&found.items, &mut failures, |session, item| {
+        wait_for_all(session, &item.object, &conditions, timeout, deadline)?;
+        let (format, value) = (Format::from_flags(flags)?, printed::value(&item.object));
+        output::print_changed(session, &format, item.object.kind(), &value, "condition met", DryRun::None)
+    })?;
     Failure::aggregate(failures)
 }
 
