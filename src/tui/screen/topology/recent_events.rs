@@ -1,5 +1,7 @@
 //! The latest events, below the nodes if there is space.
 
+use std::sync::Arc;
+
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
@@ -8,9 +10,8 @@ use crate::screen_context::ScreenContext;
 use crate::status;
 use crate::theme::Meaning;
 use crate::widget::text;
+use podlab_model::Meta;
 use podlab_model::core::Event;
-use podlab_model::{Kind, Meta, Resource};
-use podlab_session::Session;
 
 /// The largest and smallest number of rows; with less space no events are shown.
 const ROWS_MAX: u16 = 12;
@@ -39,19 +40,17 @@ pub fn draw(context: &ScreenContext<'_>, taken: u16, area: Rect, buffer: &mut Bu
             context.style(Meaning::Muted),
         );
     }
-    for (row, event) in (caption.y + 1..).zip(events) {
+    for (row, event) in (caption.y + 1..).zip(&events) {
         draw_event(context, event, Rect { y: row, ..caption }, buffer);
     }
 }
 
 /// The last events since the learner arrived, without `kube-system`, the newest at the end.
-fn recent_events<'a>(context: &ScreenContext<'a>, count: usize) -> Vec<&'a Event> {
-    let arrival = context.session().map(Session::arrived_at).unwrap_or_default();
-    let events = context.objects(Kind::Event).iter().filter_map(Event::of).map(|event| &**event);
-    let mut events: Vec<&Event> = events.filter(|event| event.metadata.namespace() != "kube-system").collect();
-    events.sort_by_key(|event| std::cmp::Reverse(event.metadata.revision()));
-    events.truncate(count);
-    events.retain(|event| seen_at(context, event) >= arrival);
+fn recent_events(context: &ScreenContext<'_>, count: usize) -> Vec<Arc<Event>> {
+    let Some(session) = context.session() else { return Vec::new() };
+    let events = session.cluster().latest_events().filter(|event| event.metadata.namespace() != "kube-system");
+    let mut events: Vec<_> = events.take(count).collect();
+    events.retain(|event| seen_at(context, event) >= session.arrived_at());
     events.reverse();
     events
 }
