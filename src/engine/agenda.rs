@@ -3,12 +3,18 @@
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-use super::time::SimTime;
+use super::time::{SimDuration, SimTime};
+
+const NEAR: SimDuration = SimDuration::from_millis(5);
 
 /// The pending signals (simulation events) of one world.
 #[derive(Clone, Debug)]
 pub struct Agenda<S> {
-    heap: BinaryHeap<Entry<S>>,
+    /// Most signals are due within a network delay. In a heap of their own they need not pass the many timers of a large world.
+    near: BinaryHeap<Entry<S>>,
+    far: BinaryHeap<Entry<S>>,
+    /// The instant of the last signal that was taken.
+    now: SimTime,
     sequence: u64,
 }
 
@@ -22,34 +28,37 @@ struct Entry<S> {
 impl<S> Agenda<S> {
     #[must_use]
     pub fn new() -> Self {
-        Self { heap: BinaryHeap::new(), sequence: 0 }
+        Self { near: BinaryHeap::new(), far: BinaryHeap::new(), now: SimTime::ZERO, sequence: 0 }
     }
 
     /// Schedules `signal` for the time `at`.
     pub fn push(&mut self, at: SimTime, signal: S) {
         self.sequence += 1;
-        self.heap.push(Entry { at, sequence: self.sequence, signal });
+        let heap = if at <= self.now + NEAR { &mut self.near } else { &mut self.far };
+        heap.push(Entry { at, sequence: self.sequence, signal });
     }
 
     /// Takes the next signal and the instant at which it is due.
     pub fn pop(&mut self) -> Option<(SimTime, S)> {
-        self.heap.pop().map(|entry| (entry.at, entry.signal))
+        let entry = if self.near.peek() > self.far.peek() { self.near.pop() } else { self.far.pop() }?;
+        self.now = entry.at;
+        Some((entry.at, entry.signal))
     }
 
     /// When the next signal is due.
     #[must_use]
     pub fn next_at(&self) -> Option<SimTime> {
-        self.heap.peek().map(|entry| entry.at)
+        self.near.peek().max(self.far.peek()).map(|entry| entry.at)
     }
 
     #[must_use]
     pub fn len(&self) -> usize {
-        self.heap.len()
+        self.near.len() + self.far.len()
     }
 
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.heap.is_empty()
+        self.len() == 0
     }
 }
 
