@@ -21,12 +21,19 @@ struct Bucket {
 
 const BUCKETS_MIN: usize = 8;
 
-/// The hash of a name (FNV-1a). A zero byte separates the two parts.
+/// A multiplicative hash over words of eight bytes. The factor is the fraction of the golden ratio.
 pub(super) fn hash_of(namespace: &str, name: &str) -> u64 {
-    let fold = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    let hash = namespace.bytes().chain([0]).chain(name.bytes()).fold(0xcbf2_9ce4_8422_2325, fold);
-    // The low bits choose the bucket, so the high ones are mixed in.
-    hash ^ (hash >> 32)
+    let mut hash = 0_u64;
+    let mut fold = |word: u64| {
+        let product = u128::from(hash ^ word) * 0x9e37_79b9_7f4a_7c15;
+        hash = product as u64 ^ (product >> 64) as u64;
+    };
+    for part in [namespace, name] {
+        let (words, rest) = part.as_bytes().as_chunks::<8>();
+        words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
+        fold(rest.iter().fold(1, |word, byte| word << 8 | u64::from(*byte)));
+    }
+    hash
 }
 
 impl NameIndex {

@@ -33,14 +33,17 @@ pub trait Meta {
 static NO_LABELS: BTreeMap<String, String> = BTreeMap::new();
 
 impl Meta for ObjectMeta {
+    #[inline]
     fn name(&self) -> &str {
         self.name.as_deref().unwrap_or_default()
     }
 
+    #[inline]
     fn namespace(&self) -> &str {
         self.namespace.as_deref().unwrap_or_default()
     }
 
+    #[inline]
     fn uid(&self) -> &str {
         self.uid.as_deref().unwrap_or_default()
     }
@@ -53,10 +56,12 @@ impl Meta for ObjectMeta {
         self.annotations.as_ref()?.get(key).map(String::as_str)
     }
 
+    #[inline]
     fn controller(&self) -> Option<&OwnerReference> {
         self.owners().iter().find(|owner| owner.controller == Some(true))
     }
 
+    #[inline]
     fn owners(&self) -> &[OwnerReference] {
         self.owner_references.as_deref().unwrap_or_default()
     }
@@ -65,6 +70,7 @@ impl Meta for ObjectMeta {
         self.finalizers.as_ref().is_some_and(|all| all.iter().any(|one| one == finalizer))
     }
 
+    #[inline]
     fn is_terminating(&self) -> bool {
         self.deletion_timestamp.is_some()
     }
@@ -77,6 +83,7 @@ impl Meta for ObjectMeta {
         self.resource_version.as_ref().and_then(|text| text.parse().ok()).unwrap_or(0)
     }
 
+    #[inline]
     fn label_map(&self) -> &BTreeMap<String, String> {
         self.labels.as_ref().unwrap_or(&NO_LABELS)
     }
