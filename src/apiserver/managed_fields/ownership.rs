@@ -15,6 +15,8 @@ use crate::stored::Stored;
 
 /// A chain of this length is collapsed, which bounds the number of old states retained.
 const CHAIN_DEPTH_MAX: u8 = 6;
+/// A Node has six records as soon as it has joined. Collapsing them costs more than all of its start, and its states are packed.
+const NODE_CHAIN_DEPTH_MAX: u8 = 16;
 
 /// The field ownership of an object. Cloning it copies a pointer.
 #[derive(Clone, Debug, Default)]
@@ -94,12 +96,13 @@ impl Ownership {
                 (!is_stored_as_sent(sent.kind())).then(|| Snapshot::capture(sent, Some(sent), interner))
             }
         };
+        let depth_max = if old.kind() == Kind::Node { NODE_CHAIN_DEPTH_MAX } else { CHAIN_DEPTH_MAX };
         match &**node {
             // Consecutive writes by one manager are coalesced.
             Node::Deferred(last) if to.is_none() && last.to.is_none() && last.is_by(&writer) => {
                 last.previous.with_record(writer, last.from.clone(), None)
             }
-            Node::Deferred(last) if last.depth >= CHAIN_DEPTH_MAX => {
+            Node::Deferred(last) if last.depth >= depth_max => {
                 let computed = Self::from_managers(&self.managers(old));
                 computed.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to)
             }
