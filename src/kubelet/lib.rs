@@ -41,6 +41,7 @@ mod image_volume;
 pub mod ipam;
 pub mod kill;
 pub mod kubelet;
+mod machine_info;
 pub mod manifests;
 pub mod mounts;
 pub mod node_lease;

@@ -7,24 +7,18 @@ use std::sync::Arc;
 
 use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
 use podlab_engine::SimDuration;
-use podlab_machine::Machine;
-use podlab_model::core::{
-    ContainerImage, DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus,
-    NodeSystemInfo,
-};
+use podlab_model::core::{DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus};
 use podlab_model::metav1::WireQuantity;
 use podlab_model::{Kind, Object, time};
 
-use super::config::KubeletConfig;
 use super::extended_resources::with_extended;
+use super::machine_info::{images, info};
 use super::shared::{Call, Scope, Shared, purpose};
 
 /// How long to wait after a failed registration. Upstream it doubles from 200 ms to 7 s (`registerWithAPIServer`).
 const REGISTER_RETRY: SimDuration = SimDuration::from_secs(1);
 /// Source: `pkg/cluster/ports/ports.go`.
 const KUBELET_PORT: i32 = 10250;
-/// The highest number of images in the status. Source: `nodeStatusMaxImages`.
-const IMAGES_MAX: usize = 50;
 /// Features that the scheduler must know about. Source: `component-helpers/nodedeclaredfeatures`.
 const FEATURES: [&str; 1] = ["RestartAllContainersOnContainerExits"];
 const MANAGED_ATTACH: &str = "volumes.kubernetes.io/controller-managed-attach-detach";
@@ -145,13 +139,10 @@ impl NodeStatusReporter {
             return;
         }
         let before = self.reported.clone();
-        let mut status = self.status(scope);
-        if let Some(reported_status) = &before {
-            let is_same = equal_except_heartbeats(reported_status, &mut status);
-            if is_same && !self.must_report {
-                return;
-            }
+        if !self.must_report && before.as_ref().is_some_and(|before| self.is_current(before, scope)) {
+            return;
         }
+        let status = self.status(scope);
         self.must_report = false;
         Self::record_reboot(&status, scope);
         self.record_condition_changes(before.as_deref(), &status, scope);
@@ -167,6 +158,22 @@ impl NodeStatusReporter {
         let request = scope.ctx.request(Verb::Patch, Kind::Node, "").named(object.name()).part(Subresource::Status);
         self.reported = Some(Arc::new(status));
         self.send(request.body(Body::StatusOf(object)), scope);
+    }
+
+    /// Whether only the heartbeats would differ. The fields that are not compared stay as long as the kubelet runs.
+    fn is_current(&self, status: &NodeStatus, scope: &Scope<'_, '_>) -> bool {
+        let mut conditions = self.conditions(scope);
+        for (new, old) in conditions.iter_mut().zip(status.conditions.iter().flatten()) {
+            new.last_heartbeat_time.clone_from(&old.last_heartbeat_time);
+        }
+        let has_amounts = |reported: &Option<BTreeMap<String, WireQuantity>>, own| {
+            reported.iter().flatten().map(|(name, amount)| (name, &amount.0)).eq(with_extended(own, scope).iter())
+        };
+        status.conditions == Some(conditions)
+            && has_amounts(&status.capacity, &scope.shared.config.capacity)
+            && has_amounts(&status.allocatable, &scope.shared.config.allocatable)
+            && status.images == images(scope.machine)
+            && status.volumes_in_use.iter().flatten().eq(&self.volumes_in_use)
     }
 
     /// Writes an event if the machine was rebooted. Source: `MachineInfo` in `pkg/kubelet/nodestatus/setters.go`.
@@ -352,55 +359,4 @@ fn ready(scope: &Scope<'_, '_>) -> (bool, &'static str, String) {
     }
     let text = if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
     (false, "KubeletNotReady", text)
-}
-
-fn images(machine: &Machine) -> Option<Vec<ContainerImage>> {
-    let mut all: Vec<_> = machine
-        .images()
-        .map(|image| ContainerImage {
-            names: Some(vec![image.digest.to_string(), image.reference.to_string()]),
-            size_bytes: i64::try_from(image.size).ok(),
-        })
-        .collect();
-    all.sort_by_key(|image| std::cmp::Reverse(image.size_bytes));
-    all.truncate(IMAGES_MAX);
-    Some(all).filter(|all| !all.is_empty())
-}
-
-fn info(config: &KubeletConfig, boots: u64) -> NodeSystemInfo {
-    // The identifiers of a machine never change, so they are derived from its name.
-    let hash = |salt: u64| {
-        let fold = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-        config.node.bytes().fold(0xcbf2_9ce4_8422_2325 ^ salt, fold)
-    };
-    let uuid = |salt| {
-        let (high, low) = (hash(salt), hash(salt + 1));
-        let tail = low & 0xffff_ffff_ffff;
-        format!("{:08x}-{:04x}-4{:03x}-a{:03x}-{tail:012x}", high >> 32, high >> 16 & 0xffff, high & 0xfff, low >> 52)
-    };
-    NodeSystemInfo {
-        architecture: config.info.architecture.clone(),
-        boot_id: uuid(1 + (boots << 8)),
-        container_runtime_version: config.info.runtime.clone(),
-        kernel_version: config.info.kernel.clone(),
-        kube_proxy_version: String::new(),
-        kubelet_version: config.version.to_string(),
-        machine_id: format!("{:016x}{:016x}", hash(3), hash(4)),
-        operating_system: "linux".to_owned(),
-        os_image: config.info.os_image.clone(),
-        swap: None,
-        system_uuid: uuid(5),
-    }
-}
-
-/// Leaves `new` as it was; borrowing it mutably saves a copy of both.
-fn equal_except_heartbeats(old: &NodeStatus, new: &mut NodeStatus) -> bool {
-    let mut conditions = new.conditions.clone();
-    for (new, old) in conditions.iter_mut().flatten().zip(old.conditions.iter().flatten()) {
-        new.last_heartbeat_time.clone_from(&old.last_heartbeat_time);
-    }
-    let original = std::mem::replace(&mut new.conditions, conditions);
-    let is_equal = old == new;
-    new.conditions = original;
-    is_equal
 }
