@@ -1,7 +1,7 @@
 //! A fast start reaches a settled cluster without simulating the way there in detail.
 //!
 //! All components run, so any workload ends as it would otherwise. They leave out what only shows in passing: Normal Events,
-//! the trace, the statuses of a Pod before its first container, and the delays of scheduler and kubelet. Each of them asks
+//! the trace, the statuses of a Pod before its first container, and the time that scheduling, pulls and starts take. They ask
 //! [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
 
 use std::collections::BTreeMap;

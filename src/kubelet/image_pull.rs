@@ -93,6 +93,12 @@ impl PodWorker {
             return ImageState::Failed;
         }
         let (credentials, missing) = pull_secrets::credentials(self.number, &self.pod, scope);
+        if scope.ctx.is_fast_start()
+            && missing.is_empty()
+            && scope.machine.pull_image_at_once(now, image, credentials.clone())
+        {
+            return ImageState::Present;
+        }
         if !missing.is_empty() {
             let names = missing.join(", ");
             let message = format!(

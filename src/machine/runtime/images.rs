@@ -36,6 +36,20 @@ impl Machine {
         Ok(id)
     }
 
+    /// Stores an image at once if a pull would succeed, and returns whether it would.
+    pub fn pull_image_at_once(&mut self, now: SimTime, image: &str, credentials: Vec<Credentials>) -> bool {
+        let Ok(reference) = parse(image) else { return false };
+        let id = PullId(self.allocate_id());
+        let pull = Pull { id, reference, credentials, requested_at: now, started_at: now, cause: CauseId::NONE };
+        let Ok(image) = self.images.pull_result(&pull, &self.catalogue, &self.registries) else { return false };
+        let size = image.info.size;
+        let fits = size <= self.shared.disk.free();
+        if fits && self.images.insert(image) {
+            self.shared.disk.used += size;
+        }
+        fits
+    }
+
     fn start_pull(&mut self, now: SimTime, mut pull: Pull) {
         pull.started_at = now;
         let speed = self.config.pull_bytes_per_second;
