@@ -30,6 +30,7 @@ mod deletion;
 /// `etcdctl`, with and without quorum.
 mod etcdctl;
 /// How the work of the simulation grows with the cluster.
+mod fast_start;
 mod growth;
 /// Failures of control-plane nodes.
 mod ha;
@@ -42,6 +43,7 @@ mod interleaving;
 mod invariants;
 /// The in-process kubectl against a whole cluster.
 mod kubectl;
+mod large_cluster;
 /// Every scenario against its solutions and wrong answers.
 mod lessons;
 /// Static Pod manifests and node shutdown.

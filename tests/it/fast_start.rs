@@ -1,0 +1,87 @@
+//! `fastStart` reaches the cluster that the ordinary start reaches.
+
+use std::collections::BTreeMap;
+
+use podlab::cluster::Cluster;
+use podlab::engine::SimDuration;
+use podlab::model::core::Event;
+use podlab::model::node::NodeExt;
+use podlab::model::{Kind, Meta, Object, Pod};
+use podlab::scenario::{Scenario, catalog};
+use podlab::session::bench;
+use serde_json::json;
+
+use crate::ha::kubectl;
+
+fn settled(scenario: &Scenario, is_fast: bool) -> Cluster {
+    let mut scenario = scenario.clone();
+    std::sync::Arc::make_mut(&mut scenario.file).spec.fast_start = is_fast;
+    let mut cluster = scenario.boot(1).unwrap();
+    assert_eq!(scenario.settle(&mut cluster), None);
+    cluster
+}
+
+/// An object without what chance and timing decide: generated names, UIDs, addresses, times, and which Pod has which node.
+fn essence(cluster: &Cluster, object: &Object) -> String {
+    let name = match object.kind() {
+        Kind::IPAddress | Kind::PersistentVolume | Kind::VolumeAttachment => "",
+        Kind::EndpointSlice => object.meta().label("kubernetes.io/service-name").unwrap_or(object.name()),
+        _ => object.meta().generate_name.as_deref().unwrap_or(object.name()),
+    };
+    let value = object.to_value();
+    let state = match object {
+        Object::Pod(pod) => {
+            let machine = cluster.node(pod.node_name()).map(|node| &node.machine);
+            let has_sandbox = machine.map(|machine| machine.sandboxes().any(|one| *one.config.name == *object.name()));
+            let restarts = pod.container_statuses().iter().any(|status| status.restart_count > 0);
+            json!([pod.phase(), restarts || pod.is_ready(), has_sandbox, pod.ip().is_empty(), pod.spec])
+        }
+        Object::Node(node) => {
+            let taints: Vec<_> = node.taints().iter().map(|taint| &taint.key).collect();
+            json!([node.is_ready(), taints, node.metadata.labels, value["status"]["allocatable"]])
+        }
+        Object::Deployment(_) | Object::ReplicaSet(_) | Object::StatefulSet(_) | Object::DaemonSet(_) => {
+            json!([value["status"]["replicas"], value["status"]["observedGeneration"], value["spec"]])
+        }
+        _ => json!([value["status"]["phase"], value["endpoints"].as_array().map(Vec::len)]),
+    };
+    format!(
+        "{} {}/{name} of {} owners: {state}",
+        object.kind().name(),
+        object.namespace(),
+        object.meta().owners().len()
+    )
+}
+
+#[test]
+fn every_lesson_settles_the_same_with_a_fast_start() {
+    let mut differences = Vec::new();
+    for scenario in catalog::all().unwrap() {
+        let mut surplus = BTreeMap::<_, i32>::new();
+        for is_fast in [false, true] {
+            let cluster = settled(&scenario, is_fast);
+            for object in Kind::all().filter(|kind| *kind != Kind::Event).flat_map(|kind| cluster.objects(kind)) {
+                *surplus.entry(essence(&cluster, &object)).or_default() += if is_fast { 1 } else { -1 };
+            }
+        }
+        surplus.retain(|_, count| *count != 0);
+        differences.extend(surplus.iter().map(|(text, count)| format!("{} {count:+} {text:.130}", scenario.name())));
+    }
+    assert!(differences.is_empty(), "{}", differences.join("\n"));
+}
+
+#[test]
+fn a_fast_start_keeps_warnings_and_ends_when_the_learner_arrives() {
+    // The node has room for forty.
+    let mut cluster = settled(&bench::scenario(1, 1, 41).unwrap(), true);
+    assert_eq!(cluster.count(Pod::is_ready), 40);
+    let reasons: Vec<_> = cluster.all::<Event>().iter().filter_map(|event| event.reason.clone()).collect();
+    assert!(!reasons.is_empty() && reasons.iter().all(|reason| reason == "FailedScheduling"), "{reasons:?}");
+    let why = podlab::session::why::why(&cluster, &cluster.objects(Kind::Pod)[0].key());
+    assert_eq!(why.chain[0].sentence(), "podlab set up the cluster with fastStart, which records no causes");
+
+    kubectl(&mut cluster, "run late --image=nginx");
+    cluster.run_until(cluster.now() + SimDuration::from_millis(200));
+    assert!(kubectl(&mut cluster, "get pod late").contains("ContainerCreating"));
+    assert!(kubectl(&mut cluster, "describe pod late").contains("Successfully assigned"));
+}

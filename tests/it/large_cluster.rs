@@ -1,0 +1,33 @@
+//! A cluster that is large enough to pack its history and Events shows the same as a small one.
+
+use podlab::apiserver::Stored;
+use podlab::engine::SimDuration;
+use podlab::etcd::KeyRange;
+use podlab::session::bench::Bench;
+
+use crate::ha::kubectl;
+
+#[test]
+fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {
+    let mut bench = Bench::new(8, 1).unwrap();
+    bench.apply(160);
+    bench.run().unwrap();
+    let (checkpoint, mut cluster) = (bench.cluster().clone(), bench.cluster().clone());
+    let (store, everything) = (checkpoint.store().unwrap(), KeyRange::prefix(""));
+    let read = || store.iter(&everything).filter_map(|entry| Stored::read(entry)).collect::<Vec<_>>();
+    let managers = || kubectl(&mut checkpoint.clone(), "get node node-1 -o yaml --show-managed-fields");
+    let (before, managers_before) = (read(), managers());
+
+    cluster.run_until(cluster.now() + SimDuration::from_secs(11));
+    kubectl(&mut cluster, "run late --image=nginx");
+    kubectl(&mut cluster, "label nodes,deployments,replicasets,pods --all seen=yes");
+    kubectl(&mut cluster, "scale deployment load-160 --replicas=200");
+    cluster.run_until(cluster.now() + SimDuration::from_secs(5));
+
+    let after = read();
+    assert_eq!((&after, managers()), (&before, managers_before));
+    let unpacked = before.iter().zip(&after).filter(|(before, after)| !before.same(after));
+    let kinds: std::collections::BTreeSet<_> = unpacked.map(|(object, _)| object.kind().name()).collect();
+    assert_eq!(Vec::from_iter(kinds), ["Deployment", "Event", "Lease", "Node", "Pod", "ReplicaSet"]);
+    assert!(kubectl(&mut cluster, "describe pod late").contains("Successfully assigned default/late"));
+}
