@@ -19,7 +19,8 @@ spec:
       faultyKernels: [6.8.0-50]
       ageing: 360
       repair: {repairSeconds: 60, technicians: 4, deliverySeconds: 240}
-  settle: 15s
+  settle: 5s
+  fastStart: true
   manifests:
   - apiVersion: apps/v1
     kind: Deployment
