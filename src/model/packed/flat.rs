@@ -101,8 +101,11 @@ impl Serializer for &mut Flat {
         value.serialize(self)
     }
 
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, value: &T) -> Result<(), Error> {
-        value.serialize(self)
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: &'static str, value: &T) -> Result<(), Error> {
+        let start = self.bytes.len();
+        value.serialize(&mut *self)?;
+        // A time before the year 0 is written in a form that cannot be read again.
+        if self.bytes.get(start) == Some(&b'-') && name.ends_with("Time") { Err(Error) } else { Ok(()) }
     }
 
     fn serialize_seq(self, _: Option<usize>) -> Result<Self, Error> {

@@ -123,7 +123,7 @@ struct WithoutSpec<'a, S> {
 }
 
 impl Packer {
-    /// `None` unless the kind is [supported](PackedObject::supports).
+    /// `None` unless the kind is [supported](PackedObject::supports) and the object can be restored.
     pub fn pack(&mut self, object: &Object) -> Option<PackedObject> {
         let header = self.flatten(object)?;
         if self.templates.len() >= TEMPLATES_MAX {

@@ -38,3 +38,11 @@ fn the_supported_kinds_are_those_that_can_be_packed() {
         assert_eq!(unpacked, PackedObject::supports(kind).then(|| (kind, Object::empty(kind))));
     }
 }
+
+#[test]
+fn extreme_times_come_back_or_are_not_packed() {
+    for time in ["0000-01-01T00:00:00+01:00", "0001-01-01T00:00:00Z", "9999-01-01T00:00:00Z"] {
+        let event: Object = from_value::<Event>(json!({"lastTimestamp": time, "eventTime": time})).unwrap().into();
+        assert!(Packer::default().pack(&event).is_none_or(|packed| packed.unpack() == event), "{time}");
+    }
+}
