@@ -1,10 +1,12 @@
 //! The three requests of the protocol: who may send them, how large, and how often.
 
+use std::future::poll_fn;
 use std::net::IpAddr;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::body::{Body, to_bytes};
+use axum::body::{Body, HttpBody, to_bytes};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -53,6 +55,19 @@ async fn read_body(body: Body, bytes_max: usize) -> Result<axum::body::Bytes, Re
     bytes
         .map_err(|_| Refusal::new(408, "The request took too long to arrive."))?
         .map_err(|_| Refusal::new(413, format!("A request may have {} KiB at most.", bytes_max / 1024)))
+}
+
+/// A client that is refused while it still writes sees a broken connection instead of the refusal.
+async fn discard_body(mut body: Body) {
+    let discard = async {
+        let mut bytes = 0;
+        while bytes <= REQUEST_BYTES_MAX
+            && let Some(Ok(frame)) = poll_fn(|context| Pin::new(&mut body).poll_frame(context)).await
+        {
+            bytes += frame.data_ref().map_or(0, |data| data.len());
+        }
+    };
+    drop(tokio::time::timeout(BODY_TIME_MAX, discard).await);
 }
 
 fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Refusal> {
@@ -114,7 +129,10 @@ impl Server {
             true => Ok(()),
             false => Err(Refusal::new(429, "This seat sends too much. Wait ten seconds.")),
         };
-        charge(1)?;
+        if let Err(refusal) = charge(1) {
+            discard_body(body).await;
+            return Err(refusal);
+        }
         let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
         charge(bytes.len() / BYTES_PER_REQUEST)?;
         let mut request: Request<SeatAction> = parse(&bytes)?;
