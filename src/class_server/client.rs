@@ -27,6 +27,8 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 const ANSWER_BYTES_MAX: usize = 64 << 20;
 const CALL_INTERVAL: Duration = Duration::from_millis(100);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
+/// Sent at once, the retry of a long poll could take another connection to the server that is just ending.
+const RETRY_DELAY_MIN: Duration = Duration::from_millis(300);
 
 /// The address of a class.
 #[derive(Clone, Debug)]
@@ -158,7 +160,8 @@ impl Transport for HttpTransport {
     fn receive(&mut self) -> Option<Reply> {
         let reply = self.receiver.try_recv().ok()?;
         if reply.status != 200 {
-            self.next_start[reply.channel as usize] += RETRY_INTERVAL;
+            let next = &mut self.next_start[reply.channel as usize];
+            *next = (*next + RETRY_INTERVAL).max(Instant::now() + RETRY_DELAY_MIN);
         }
         Some(reply)
     }

@@ -6,6 +6,7 @@ import { text } from "./texts.js";
 // As `Transport` in src/classroom/connection.rs asks.
 const CALL_INTERVAL_MILLIS = 100;
 const RETRY_MILLIS = 1000;
+const RETRY_DELAY_MIN_MILLIS = 300;
 const TIMEOUT_MILLIS = 30_000;
 const TEACH_PREFIX = "#teach=";
 
@@ -35,7 +36,7 @@ export async function perform({ channel, path, secret, body }) {
   if (wait > 0) await new Promise((resolve) => setTimeout(resolve, wait));
   nextStart[channel] = performance.now() + CALL_INTERVAL_MILLIS;
   const reply = await post(path, secret, body);
-  if (reply.status !== 200) nextStart[channel] += RETRY_MILLIS;
+  if (reply.status !== 200) nextStart[channel] = Math.max(nextStart[channel] + RETRY_MILLIS, performance.now() + RETRY_DELAY_MIN_MILLIS);
   // The seat was removed, or it is one of last week's class.
   if (reply.status === 401 && path.endsWith("seat")) return new Promise(leave);
   return { type: "reply", channel, ...reply };

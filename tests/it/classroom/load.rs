@@ -16,6 +16,7 @@ use super::server::{Postgres, RUNTIME, Server};
 /// The pace of the real clients.
 const CALL_INTERVAL: Duration = Duration::from_millis(100);
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
+const RETRY_DELAY_MIN: Duration = Duration::from_millis(300);
 /// How often a seat enters a command. The watched one types every 200 ms.
 const INPUT_INTERVAL: Duration = Duration::from_secs(3);
 
@@ -47,7 +48,7 @@ impl Actor {
                 seen.failures_in_a_row_max = seen.failures_in_a_row_max.max(failures);
                 return serde_json::from_str(&answer).unwrap();
             }
-            sleep_until(start + RETRY_INTERVAL).await;
+            sleep_until((start + RETRY_INTERVAL).max(Instant::now() + RETRY_DELAY_MIN)).await;
         }
         unreachable!()
     }
