@@ -28,7 +28,7 @@ pub struct Reply {
 }
 
 /// HTTP, as the terminal or the browser has it. Each call gets one reply. The transport sets the pace: a call starts at least
-/// 100 ms after the one before on its channel, and a second after one that failed.
+/// 100 ms after the one before on its channel, and a second after one that failed, but no sooner than 300 ms after the failure.
 pub trait Transport {
     fn send(&mut self, call: Call);
 
