@@ -190,6 +190,7 @@ fn origin(context: &ScreenContext<'_>, root: &WhyLink) -> &'static str {
         // Applied by the scenario, not typed by the learner.
         "kubectl" if root.at < arrival || root.text.ends_with("apply -f -") => "why-root-scenario",
         "kubectl" => "why-root-typed",
+        "podlab" if root.at < arrival => "why-root-scenario",
         "fault" => "why-root-fault",
         _ => "why-root",
     }
