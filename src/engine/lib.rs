@@ -6,9 +6,10 @@
 //! **Invariants.** Nothing here depends on a clock, a thread, the environment or hash order. Signals due at the same instant
 //! are delivered in insertion order. Every value is `Clone + Send`, so a checkpoint is a clone.
 //!
-//! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`], [`vec_map`].
+//! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`], [`vec_map`], [`fast_map`].
 
 pub mod agenda;
+pub mod fast_map;
 pub mod history;
 pub mod journal;
 pub mod random;
@@ -17,6 +18,7 @@ pub mod trace;
 pub mod vec_map;
 
 pub use agenda::Agenda;
+pub use fast_map::FastMap;
 pub use history::{Divergence, History};
 pub use journal::Journal;
 pub use random::{Seed, Stream};

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use indexmap::IndexMap;
+use podlab_engine::FastMap;
 
 use super::pod_info::PodInfo;
 use super::snapshot::Snapshot;
@@ -15,7 +15,7 @@ use super::snapshot::Snapshot;
 pub struct Cache {
     pub snapshot: Snapshot,
     /// By UID. Clones share it until it changes.
-    pods: Arc<IndexMap<Arc<str>, Counted>>,
+    pods: Arc<FastMap<Arc<str>, Counted>>,
 }
 
 #[derive(Clone, Debug)]

@@ -6,9 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use indexmap::IndexMap;
-
-use podlab_engine::SimTime;
+use podlab_engine::{FastMap, SimTime};
 
 use super::cycle::{Placement, PluginScores};
 use super::framework::{Code, Diagnosis, NodeOutcome, Profile, Profiles, Reason};
@@ -175,7 +173,7 @@ type PodName = (Arc<str>, Arc<str>);
 #[derive(Clone, Debug, Default)]
 pub struct Decisions {
     /// Clones share it until it changes.
-    by_pod: Arc<IndexMap<PodName, Decision>>,
+    by_pod: Arc<FastMap<PodName, Decision>>,
     /// The index of the Pod that is dropped next. A new one takes its place.
     oldest: usize,
     /// The names of the Filter plugins, by profile.

@@ -29,11 +29,10 @@ mod sync;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use indexmap::IndexMap;
-
 use podlab_client::{
     Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, Plan, Recorder, Subresource, Verb, Verdict,
 };
+use podlab_engine::FastMap;
 use podlab_model::apps::{Deployment, ReplicaSet};
 use podlab_model::metav1::LabelSelector;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Pod, Resource};
@@ -53,7 +52,7 @@ const CLAIM: u64 = 2;
 #[derive(Clone, Debug, Default)]
 pub struct DeploymentController {
     orphans: Orphans,
-    specs: IndexMap<ObjectKey, ParsedSpec>,
+    specs: FastMap<ObjectKey, ParsedSpec>,
     syncs: BTreeMap<ObjectKey, Sync>,
 }
 

@@ -5,10 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use indexmap::IndexMap;
-
 use crate::rest_mapper::preferred_kind;
 use podlab_client::{Caches, Delta};
+use podlab_engine::FastMap;
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
@@ -23,8 +22,8 @@ pub const ORPHAN: &str = "orphan";
 /// Clones share the large tables until they change.
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
-    nodes: Arc<IndexMap<Arc<str>, ObjectKey>>,
-    dependents: Arc<IndexMap<Arc<str>, Arc<BTreeSet<ObjectKey>>>>,
+    nodes: Arc<FastMap<Arc<str>, ObjectKey>>,
+    dependents: Arc<FastMap<Arc<str>, Arc<BTreeSet<ObjectKey>>>>,
     absent: VecDeque<Arc<str>>,
     /// The kinds of CustomResourceDefinitions, by the name of the definition.
     declared: BTreeMap<Arc<str>, Kind>,

@@ -13,14 +13,13 @@ pub mod zones;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use indexmap::IndexMap;
 use serde_json::json;
 
 use podlab_client::{
     Body, Caches, Call, Controller, Ctx, Delta, Enqueue, EventType, Outcome, PatchType, Plan, Reason, Recorder,
     Subresource, Verb, Verdict, reference,
 };
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{FastMap, SimDuration, SimTime};
 use podlab_model::coordination::Lease;
 use podlab_model::core::{Node, ObjectReference, Taint};
 use podlab_model::metav1::MicroTime;
@@ -46,7 +45,7 @@ const POD: u64 = 3;
 
 #[derive(Clone, Debug, Default)]
 pub struct NodeLifecycleController {
-    nodes: IndexMap<Arc<str>, NodeState>,
+    nodes: FastMap<Arc<str>, NodeState>,
     /// The nodes that the next check must read: changed ones, and those that were not ready or had a taint to lose.
     /// For all others the lease is enough.
     unsettled: BTreeSet<Arc<str>>,

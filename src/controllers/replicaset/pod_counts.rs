@@ -3,9 +3,8 @@
 
 use std::sync::Arc;
 
-use indexmap::IndexMap;
-
 use podlab_client::{Caches, Delta};
+use podlab_engine::FastMap;
 use podlab_model::apps::{ReplicaSet, ReplicaSetSpec};
 use podlab_model::{Meta, Pod, Selector};
 
@@ -14,7 +13,7 @@ use crate::controller_ref::controller_uid;
 
 /// By the UID of the ReplicaSet.
 #[derive(Clone, Debug, Default)]
-pub struct PodCounters(IndexMap<Arc<str>, Arc<PodCounter>>);
+pub struct PodCounters(FastMap<Arc<str>, Arc<PodCounter>>);
 
 #[derive(Clone, Debug)]
 struct PodCounter {
@@ -23,7 +22,7 @@ struct PodCounter {
     spec: Option<Arc<ReplicaSetSpec>>,
     selector: Arc<Selector>,
     /// By the name of the Pod.
-    entries: IndexMap<Arc<str>, Entry>,
+    entries: FastMap<Arc<str>, Entry>,
     count: PodCounts,
 }
 
@@ -95,7 +94,7 @@ impl PodCounter {
             namespace: namespace.into(),
             spec: rs.spec.clone(),
             selector: Arc::new(Selector::from_typed(rs.spec.as_ref().map(|spec| &spec.selector)).ok()?),
-            entries: IndexMap::new(),
+            entries: FastMap::default(),
             count: PodCounts::default(),
         };
         for pod in caches.controlled_by::<Pod>(rs.metadata.uid()).filter(|pod| pod.metadata.namespace() == namespace) {

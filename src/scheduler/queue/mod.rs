@@ -14,9 +14,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use indexmap::IndexMap;
-
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, FastMap, SimDuration, SimTime};
 
 use super::framework::{ClusterEvent, PluginSet, Profiles};
 use super::plugins::priority_sort::{Rank, rank};
@@ -44,7 +42,7 @@ type Group = (u32, PluginSet);
 #[derive(Clone, Debug, Default)]
 pub struct SchedulingQueue {
     /// By UID.
-    pods: IndexMap<Arc<str>, QueuedPod>,
+    pods: FastMap<Arc<str>, QueuedPod>,
     active: BTreeSet<Key>,
     backoff: BTreeSet<BackoffKey>,
     unschedulable: BTreeMap<Group, BTreeSet<Arc<str>>>,

@@ -13,8 +13,7 @@ mod nominations;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use indexmap::IndexMap;
-
+use podlab_engine::FastMap;
 use podlab_model::core::Node;
 use podlab_model::{Meta, Resource, Resources};
 
@@ -34,7 +33,7 @@ use nominations::Nominations;
 #[derive(Clone, Debug, Default)]
 pub struct Snapshot {
     slots: Vec<Slot>,
-    by_name: IndexMap<Arc<str>, usize>,
+    by_name: FastMap<Arc<str>, usize>,
     free_slots: Vec<usize>,
     /// The slots of existing nodes in search order.
     order: Vec<usize>,
