@@ -69,15 +69,12 @@ impl Stream {
         // Formatted by hand for speed, since every object has a UID.
         let high = high & !0xf000 | 0x4000;
         let low = low & (u64::MAX >> 2) | 1 << 63;
-        let mut text = String::with_capacity(36);
-        for digit in 0..32 {
-            if matches!(digit, 8 | 12 | 16 | 20) {
-                text.push('-');
-            }
-            let half = if digit < 16 { high } else { low };
-            text.push(HEX[(half >> (60 - digit % 16 * 4) & 0xf) as usize] as char);
+        let bytes = (u128::from(high) << 64 | u128::from(low)).to_be_bytes();
+        let mut text = vec![b'-'; 36];
+        for (byte, at) in bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34]) {
+            (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
         }
-        text
+        String::from_utf8(text).expect("digits are ASCII")
     }
 }
 

@@ -27,6 +27,7 @@ macro_rules! declare {
         pub(super) const BUILT_IN: &[Kind] = &[$(Kind::$kind),+];
 
         impl Kind {
+            #[inline]
             #[must_use]
             pub fn info(self) -> &'static KindInfo {
                 match self {

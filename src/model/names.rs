@@ -283,8 +283,19 @@ fn regex_error(message: &str, regex: &str, examples: &[&str]) -> String {
     format!("{message} (e.g. {}regex used for validation is '{regex}')", examples.join(" or "))
 }
 
+/// One pass over the bytes, since every object has such a name.
 fn is_subdomain(value: &str) -> bool {
-    value.split('.').all(is_dns_label)
+    let mut previous = b'.';
+    for byte in value.bytes() {
+        match byte {
+            b'a'..=b'z' | b'0'..=b'9' => {}
+            b'-' if previous != b'.' => {}
+            b'.' if previous != b'.' && previous != b'-' => {}
+            _ => return false,
+        }
+        previous = byte;
+    }
+    previous != b'.' && previous != b'-'
 }
 
 fn is_dns_label(value: &str) -> bool {

@@ -36,11 +36,13 @@ macro_rules! objects {
         pub enum Object { $($kind(Arc<$type>),)+ Custom(Arc<CustomObject>) }
 
         impl Object {
+            #[inline]
             #[must_use]
             pub fn kind(&self) -> Kind {
                 match self { $(Self::$kind(_) => Kind::$kind,)+ Self::Custom(object) => Kind::Custom(object.kind) }
             }
 
+            #[inline]
             #[must_use]
             pub fn meta(&self) -> &ObjectMeta {
                 match self { $(Self::$kind(object) => &object.metadata,)+ Self::Custom(object) => &object.metadata }
@@ -102,6 +104,7 @@ macro_rules! objects {
             const KIND: Kind = Kind::$kind;
             fn meta(&self) -> &ObjectMeta { &self.metadata }
             fn meta_mut(&mut self) -> &mut ObjectMeta { &mut self.metadata }
+            #[inline]
             fn of(object: &Object) -> Option<&Arc<Self>> {
                 match object { Object::$kind(object) => Some(object), _ => None }
             }
@@ -131,12 +134,14 @@ impl Object {
         R::of(self)
     }
 
+    #[inline]
     #[must_use]
     pub fn name(&self) -> &str {
         self.meta().name()
     }
 
     /// Empty for cluster-scoped objects.
+    #[inline]
     #[must_use]
     pub fn namespace(&self) -> &str {
         self.meta().namespace()

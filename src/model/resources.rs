@@ -225,8 +225,8 @@ impl QosClass {
 #[must_use]
 pub fn qos_class(spec: &PodSpec) -> QosClass {
     let containers = || spec.containers.iter().chain(spec.init_containers.iter().flatten());
-    let of_containers: Vec<_> = containers().map(|container| container.resources.as_ref()).collect();
-    let counted = if spec.resources.is_some() { vec![spec.resources.as_ref()] } else { of_containers };
+    let of_containers = containers().filter(|_| spec.resources.is_none()).map(|container| container.resources.as_ref());
+    let counted = spec.resources.iter().map(Some).chain(of_containers);
     let (mut requests, mut limits, mut all_limited) = ([0_i64; 2], [0_i64; 2], true);
     for resources in counted {
         let requested = Resources::of(resources.and_then(|all| all.requests.as_ref()));

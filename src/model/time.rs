@@ -1,6 +1,5 @@
 //! Conversion between simulated time and API timestamps.
 
-use jiff::SignedDuration;
 pub use jiff::Timestamp;
 pub use jiff::tz::TimeZone;
 use jiff::tz::TimeZoneDatabase;
@@ -14,8 +13,8 @@ pub const EPOCH_UNIX_SECONDS: i64 = 1_767_600_000;
 /// The wall-clock time that corresponds to `at`.
 #[must_use]
 pub fn timestamp(at: SimTime) -> Timestamp {
-    let since = SignedDuration::from_micros(i64::try_from(at.as_micros()).unwrap_or(i64::MAX));
-    Timestamp::from_second(EPOCH_UNIX_SECONDS).and_then(|epoch| epoch.checked_add(since)).unwrap_or(Timestamp::MAX)
+    let (seconds, micros) = (at.as_micros() / 1_000_000, at.as_micros() % 1_000_000);
+    Timestamp::new(EPOCH_UNIX_SECONDS + seconds as i64, micros as i32 * 1_000).unwrap_or(Timestamp::MAX)
 }
 
 /// Looks up a time zone in the bundled database; the name is case-sensitive.
