@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_model::core::{PodSpec, PodStatus};
-use podlab_model::{Meta, Pod};
+use podlab_model::core::PodSpec;
+use podlab_model::{LazyPodStatus, Meta, Pod};
 
 /// Cache capacity; larger than the number of owners that create Pods at the same time.
 const OWNERS_MAX: usize = 256;
@@ -15,7 +15,7 @@ const OWNERS_MAX: usize = 256;
 pub(super) struct PodInterner {
     submitted: SpecsByOwner,
     stored: SpecsByOwner,
-    status: Option<Arc<PodStatus>>,
+    status: Option<Arc<LazyPodStatus>>,
 }
 
 impl PodInterner {
@@ -28,7 +28,7 @@ impl PodInterner {
     }
 
     /// Returns the most recent status if it equals this one.
-    pub(super) fn intern_status(&mut self, one: &Arc<PodStatus>) -> Arc<PodStatus> {
+    pub(super) fn intern_status(&mut self, one: &Arc<LazyPodStatus>) -> Arc<LazyPodStatus> {
         match &self.status {
             Some(last) if is_same(last, one) => Arc::clone(last),
             _ => Arc::clone(self.status.insert(Arc::clone(one))),

@@ -114,9 +114,9 @@ fn pod_field<'o>(pod: &'o Pod, field: &str) -> Option<Cow<'o, str>> {
         "spec.schedulerName" => borrowed(&spec.scheduler_name),
         "spec.serviceAccountName" => borrowed(&spec.service_account_name),
         "spec.hostNetwork" => Some(if spec.host_network == Some(true) { "true" } else { "false" }.into()),
-        "status.phase" => borrowed(&status.phase),
-        "status.podIP" | "status.podIPs" => borrowed(&status.pod_ip),
-        "status.nominatedNodeName" => borrowed(&status.nominated_node_name),
+        "status.phase" => Some(status.phase().into()),
+        "status.podIP" | "status.podIPs" => status.pod_ip().map(Cow::Borrowed),
+        "status.nominatedNodeName" => status.nominated_node().map(Cow::Borrowed),
         _ => None,
     }
 }

@@ -2,8 +2,11 @@
 //!
 //! Models `pkg/kubelet/status/generate.go`.
 
+use std::sync::Arc;
+
 use podlab_machine::Machine;
-use podlab_model::core::{PodCondition, PodStatus};
+use podlab_model::metav1::Time;
+use podlab_model::pod_status::{CompactCondition, Extras, Reason, STANDARD_CONDITIONS};
 use podlab_model::{PodPhase, time};
 
 use super::container_slot::Role;
@@ -16,50 +19,56 @@ const DISRUPTION_TARGET: &str = "DisruptionTarget";
 /// Status, reason and message of a condition.
 pub type ConditionValue = (bool, &'static str, String);
 
-/// All conditions of a Pod, in the order in which the kubelet writes them.
-#[must_use]
-pub fn pod_conditions(worker: &PodWorker, status: &PodStatus, scope: &Scope<'_, '_>) -> Vec<PodCondition> {
-    let phase = status.phase.as_deref().and_then(PodPhase::parse);
+/// The standard conditions of a Pod. All others go into `extras`.
+pub fn pod_conditions(
+    worker: &PodWorker,
+    phase: PodPhase,
+    extras: &mut Extras,
+    scope: &Scope<'_, '_>,
+) -> [CompactCondition; 5] {
+    let phase = Some(phase);
+    let disruption = worker.termination.as_ref().filter(|termination| termination.is_disruption);
+    let disruption = disruption.map(|it| (DISRUPTION_TARGET, (true, "TerminationByKubelet", it.message.to_string())));
+    let first: Vec<_> = disruption.into_iter().chain(worker.resize.conditions()).collect();
+    let last = worker.restart_all_condition(phase, scope.machine);
+    let is_own = |type_: &str| {
+        STANDARD_CONDITIONS.contains(&type_)
+            || resize::CONDITIONS.contains(&type_)
+            || first.iter().chain(&last).any(|(own, _)| *own == type_)
+    };
+    extras.first_conditions.extend(worker.pod.status.other_conditions().filter(|it| !is_own(&it.type_)).cloned());
+    let expanded =
+        |(type_, value)| condition(worker, type_, value, scope).expand(type_, worker.pod.metadata.generation);
+    extras.first_conditions.extend(first.into_iter().map(expanded));
+    extras.last_condition = last.map(expanded);
+
     let has_sandbox = worker.sandbox.is_some() && worker.stage != Stage::Terminated;
-    let containers = containers_ready(worker, phase, scope.machine);
-    let ready = ready(worker, &containers);
-    let mut wanted: Vec<(&str, ConditionValue)> = vec![
-        ("PodReadyToStartContainers", (has_sandbox, "", String::new())),
-        ("Initialized", initialized(worker, phase, scope.machine)),
-        ("Ready", ready),
-        ("ContainersReady", containers),
-        ("PodScheduled", (true, "", String::new())),
-    ];
-    let resizing = worker.resize.conditions();
-    resizing.into_iter().rev().for_each(|condition| wanted.insert(0, condition));
-    wanted.extend(worker.restart_all_condition(phase, scope.machine));
-    if let Some(termination) = worker.termination.as_ref().filter(|termination| termination.is_disruption) {
-        wanted.insert(0, (DISRUPTION_TARGET, (true, "TerminationByKubelet", termination.message.to_string())));
-    }
-    let foreign = worker.pod.status.conditions.iter().flatten();
-    let is_own = |type_: &str| wanted.iter().any(|(own, _)| *own == type_) || resize::CONDITIONS.contains(&type_);
-    let foreign = foreign.filter(|condition| !is_own(&condition.type_)).cloned();
-    let foreign: Vec<_> = foreign.collect();
-    let own = wanted.into_iter().map(|(type_, value)| condition(worker, type_, value, scope));
-    foreign.into_iter().chain(own).collect()
+    let containers = condition(worker, "ContainersReady", containers_ready(worker, phase, scope.machine), scope);
+    // `Ready` needs `ContainersReady` and every readiness gate.
+    let ready = match containers.is_true {
+        true => condition(worker, "Ready", gates_ready(worker), scope),
+        false => CompactCondition { since: since(worker, "Ready", false, scope), ..containers.clone() },
+    };
+    [
+        condition(worker, "PodReadyToStartContainers", (has_sandbox, "", String::new()), scope),
+        condition(worker, "Initialized", initialized(worker, phase, scope.machine), scope),
+        ready,
+        containers,
+        condition(worker, "PodScheduled", (true, "", String::new()), scope),
+    ]
 }
 
-fn condition(worker: &PodWorker, type_: &str, value: ConditionValue, scope: &Scope<'_, '_>) -> PodCondition {
+fn condition(worker: &PodWorker, type_: &str, value: ConditionValue, scope: &Scope<'_, '_>) -> CompactCondition {
     let (is_true, reason, message) = value;
-    let status = if is_true { "True" } else { "False" };
-    let has_type = |condition: &&PodCondition| condition.type_ == type_;
-    let before = worker.report.status.conditions.iter().flatten().find(has_type);
-    let before = before.or_else(|| worker.pod.status.conditions.iter().flatten().find(has_type));
-    let since = before.filter(|before| before.status == status).and_then(|before| before.last_transition_time.clone());
-    PodCondition {
-        type_: type_.to_owned(),
-        status: status.to_owned(),
-        reason: Some(reason.to_owned()).filter(|reason| !reason.is_empty()),
-        message: Some(message).filter(|message| !message.is_empty()),
-        last_probe_time: None,
-        last_transition_time: since.or_else(|| Some(time::time(scope.ctx.now))),
-        observed_generation: worker.pod.metadata.generation,
-    }
+    let reason = (!reason.is_empty()).then(|| Arc::new(Reason { reason, message }));
+    CompactCondition { is_true, since: since(worker, type_, is_true, scope), reason }
+}
+
+/// `lastTransitionTime`.
+fn since(worker: &PodWorker, type_: &str, is_true: bool, scope: &Scope<'_, '_>) -> Time {
+    let before = worker.report.status.condition_state(type_).or_else(|| worker.pod.status.condition_state(type_));
+    let unchanged = before.filter(|before| before.status == if is_true { "True" } else { "False" });
+    unchanged.and_then(|before| before.since.cloned()).unwrap_or_else(|| time::time(scope.ctx.now))
 }
 
 fn initialized(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machine) -> ConditionValue {
@@ -102,11 +111,7 @@ fn containers_ready(worker: &PodWorker, phase: Option<PodPhase>, machine: &Machi
     (false, "ContainersNotReady", ["containers with unready status: [", &unready.join(" "), "]"].concat())
 }
 
-/// `Ready` needs `ContainersReady` and every readiness gate.
-fn ready(worker: &PodWorker, containers: &ConditionValue) -> ConditionValue {
-    if !containers.0 {
-        return containers.clone();
-    }
+fn gates_ready(worker: &PodWorker) -> ConditionValue {
     let mut problems = Vec::new();
     for gate in worker.pod.spec.readiness_gates.as_deref().unwrap_or_default() {
         let type_ = &gate.condition_type;

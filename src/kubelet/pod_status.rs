@@ -2,13 +2,14 @@
 //!
 //! Models `generateAPIPodStatus` and `getPhase` in `pkg/kubelet/kubelet_pods.go`.
 
-use podlab_machine::{ContainerState as RuntimeState, ContainerStatus as RuntimeStatus, Machine};
-use podlab_model::core::{
-    ContainerState, ContainerStateRunning, ContainerStateTerminated, ContainerStateWaiting, ContainerStatus, HostIP,
-    PodIP, PodStatus, VolumeMount, VolumeMountStatus,
-};
-use podlab_model::resources::qos_class;
-use podlab_model::{PodPhase, time};
+use std::sync::Arc;
+
+use podlab_machine::kernel::container::Container as RuntimeContainer;
+use podlab_machine::{ContainerState as RuntimeState, Machine};
+use podlab_model::core::{Container, ContainerStateTerminated, PodStatus};
+use podlab_model::pod_status::{CompactContainer, CompactStatus, ContainerList, Extras, Instance, State};
+use podlab_model::resources::{QosClass, qos_class};
+use podlab_model::{LazyPodStatus, PodPhase, time};
 
 use super::conditions;
 use super::container_slot::{ContainerSlot, Role};
@@ -37,52 +38,38 @@ struct PhaseCounts {
 impl PodWorker {
     /// The current status, and the final phase of the Pod as soon as it is certain.
     #[must_use]
-    pub fn compute_status(&self, scope: &Scope<'_, '_>) -> (PodStatus, Option<PodPhase>) {
+    pub fn compute_status(&self, scope: &Scope<'_, '_>) -> (LazyPodStatus, Option<PodPhase>) {
         let before = &self.report.status;
         if let Some(termination) = self.termination.as_ref().filter(|termination| termination.is_rejection) {
-            return (self.rejected_status(termination), Some(PodPhase::Failed));
+            return (self.rejected_status(termination).into(), Some(PodPhase::Failed));
         }
-        let statuses = |roles: &[Role]| -> Vec<ContainerStatus> {
-            let mine = self.slots.iter().filter(|slot| roles.contains(&slot.role));
-            // These lists are kept as long as the Pod, so they must not waste memory.
-            let mut statuses = Vec::with_capacity(mine.clone().count());
-            statuses.extend(mine.map(|slot| self.container_status(slot, scope.machine)));
-            statuses
-        };
-        let (init_statuses, mut app_statuses) = (statuses(&[Role::Init, Role::Sidecar]), statuses(&[Role::App]));
-        let mut ephemeral = statuses(&[Role::Ephemeral]);
-        let phase = self.phase(&init_statuses, &app_statuses, scope.machine);
+        let containers: Box<[_]> = self.slots.iter().map(|slot| self.container_status(slot, scope.machine)).collect();
+        let mut phase = self.phase(&containers, scope.machine);
         let final_phase = Some(phase).filter(|phase| phase.is_final());
-        // Source: `kubetypes.SortedContainerStatuses`.
-        [&mut app_statuses, &mut ephemeral]
-            .into_iter()
-            .for_each(|all| all.sort_by(|one, other| one.name.cmp(&other.name)));
-        let ip = self.last_ip.map(|ip| ip.to_string());
-        let host = scope.shared.config.address.to_string();
-        let mut status = PodStatus {
-            phase: Some(phase.into()),
-            host_ip: Some(host.clone()),
-            host_ips: Some(vec![HostIP { ip: host }]),
-            pod_ips: ip.clone().map(|ip| vec![PodIP { ip }]),
-            pod_ip: ip,
-            start_time: Some(time::time(self.seen_at)),
-            qos_class: Some(before.qos_class.clone().unwrap_or_else(|| qos_class(&self.pod.spec).as_str().to_owned())),
-            init_container_statuses: Some(init_statuses).filter(|all| !all.is_empty()),
-            container_statuses: Some(app_statuses),
-            ephemeral_container_statuses: Some(ephemeral).filter(|all| !all.is_empty()),
-            observed_generation: self.pod.metadata.generation,
-            nominated_node_name: self.pod.status.nominated_node_name.clone(),
-            ..PodStatus::default()
-        };
-        status.conditions = Some(conditions::pod_conditions(self, &status, scope));
+        let nominated_node = self.pod.status.nominated_node().map(str::to_owned);
+        let mut extras = Extras { nominated_node, ..Extras::default() };
+        let conditions = conditions::pod_conditions(self, phase, &mut extras, scope);
         // The phase becomes final only when everything has stopped. Source: `mergePodStatus` in `status_manager.go`.
         if final_phase.is_some() && (self.stage == Stage::Sync || self.sandbox.is_some()) {
-            status.phase = before.phase.clone().or_else(|| Some(PodPhase::Pending.into()));
+            phase = PodPhase::parse(before.phase()).unwrap_or(PodPhase::Pending);
         } else if let Some(termination) = self.termination.as_ref().filter(|_| final_phase.is_some()) {
-            status.reason = Some(termination.reason.to_string());
-            status.message = Some(termination.message.to_string());
+            extras.reason = Some(termination.reason.to_string());
+            extras.message = Some(termination.message.to_string());
         }
-        (status, final_phase)
+        let status = CompactStatus {
+            spec: Arc::clone(&self.pod.spec),
+            token_volume: self.pod.per_pod_spec().token_volume().cloned(),
+            phase,
+            qos_class: before.qos_class().and_then(QosClass::parse).unwrap_or_else(|| qos_class(&self.pod.spec)),
+            host_ip: scope.shared.config.address,
+            pod_ip: self.last_ip.map(|ip| ip.to_string().into()),
+            start_time: time::time(self.seen_at),
+            generation: self.pod.metadata.generation,
+            conditions,
+            containers,
+            extras: (extras != Extras::default()).then(|| Box::new(extras)),
+        };
+        (status.into(), final_phase)
     }
 
     /// A rejected Pod has no container statuses. Source: `pkg/kubelet/kubelet.go`, `rejectPod`.
@@ -99,16 +86,11 @@ impl PodWorker {
         }
     }
 
-    fn phase(
-        &self,
-        init_statuses: &[ContainerStatus],
-        app_statuses: &[ContainerStatus],
-        machine: &Machine,
-    ) -> PodPhase {
+    fn phase(&self, containers: &[CompactContainer], machine: &Machine) -> PodPhase {
         if let Some(phase) = self.report.final_phase {
             return phase;
         }
-        let counts = self.phase_counts(init_statuses, app_statuses, machine);
+        let counts = self.phase_counts(containers, machine);
         // A Pod that was ended by the kubelet has failed. An evicted one keeps its phase while containers run.
         if self.termination.as_ref().is_some_and(|termination| !counts.running || !termination.is_disruption) {
             return PodPhase::Failed;
@@ -134,15 +116,9 @@ impl PodWorker {
         }
     }
 
-    fn phase_counts(
-        &self,
-        init_statuses: &[ContainerStatus],
-        app_statuses: &[ContainerStatus],
-        machine: &Machine,
-    ) -> PhaseCounts {
+    fn phase_counts(&self, containers: &[CompactContainer], machine: &Machine) -> PhaseCounts {
         let mut counts = PhaseCounts::default();
-        let init_slots = self.slots.iter().filter(|slot| slot.is_init());
-        for (slot, _) in init_slots.zip(init_statuses) {
+        for slot in self.slots.iter().filter(|slot| slot.is_init()) {
             match (slot.role, slot.exit_code(machine)) {
                 (Role::Sidecar, _) => counts.pending |= !slot.is_started,
                 (_, Some(0)) => {}
@@ -154,17 +130,17 @@ impl PodWorker {
                 _ => counts.pending = true,
             }
         }
-        for (slot, status) in self.slots.iter().filter(|slot| slot.role == Role::App).zip(app_statuses) {
-            let state = status.state.as_ref();
-            let last = status.last_state.as_ref().and_then(|last| last.terminated.as_ref());
-            if state.is_some_and(|state| state.running.is_some()) {
-                counts.running = true;
-                continue;
-            }
-            let ended = state.and_then(|state| state.terminated.as_ref()).or(last);
-            let Some(ended) = ended else {
-                counts.waiting = true;
-                continue;
+        for (slot, container) in self.slots.iter().zip(containers).filter(|(slot, _)| slot.role == Role::App) {
+            let ended = match (&container.state, &container.last_state) {
+                (State::Running { .. }, _) => {
+                    counts.running = true;
+                    continue;
+                }
+                (State::Waiting { .. }, None) => {
+                    counts.waiting = true;
+                    continue;
+                }
+                (State::Terminated(ended), _) | (State::Waiting { .. }, Some(ended)) => ended,
             };
             counts.stopped += 1;
             counts.succeeded += usize::from(ended.exit_code == 0);
@@ -174,75 +150,51 @@ impl PodWorker {
         counts
     }
 
-    fn container_status(&self, slot: &ContainerSlot, machine: &Machine) -> ContainerStatus {
+    fn container_status(&self, slot: &ContainerSlot, machine: &Machine) -> CompactContainer {
         let spec = slot.spec(&self.pod);
-        let newest = slot.status(machine);
-        let mut status = ContainerStatus {
-            name: spec.name.clone(),
-            started: (slot.role != Role::Ephemeral).then_some(false),
-            volume_mounts: spec
-                .volume_mounts
-                .as_ref()
-                .map(|mounts| mounts.iter().map(|mount| self.mount_status(mount)).collect()),
-            ..ContainerStatus::default()
+        let previous = slot.last.and_then(|id| terminated(machine.container(id)?, spec, machine));
+        let mut status = CompactContainer {
+            list: match slot.role {
+                Role::Init | Role::Sidecar => ContainerList::Init,
+                Role::App => ContainerList::App,
+                Role::Ephemeral => ContainerList::Ephemeral,
+            },
+            index: slot.index,
+            state: self.waiting(slot),
+            last_state: if slot.was_reset { previous.map(ended_by_restart_of_all) } else { previous },
+            instance: None,
+            is_started: false,
+            is_ready: false,
         };
-        let previous = slot.last.and_then(|id| machine.container_status(id));
-        let previous = previous.map(|it| terminated(&it, spec, machine)).unwrap_or_default();
-        status.last_state = Some(if slot.was_reset { ended_by_restart_of_all(previous) } else { previous });
-        let Some(newest) = newest else {
-            status.image = spec.image.clone().unwrap_or_default();
-            status.state = Some(self.waiting(slot));
-            return status;
-        };
-        status.restart_count = i32::try_from(newest.attempt).unwrap_or(i32::MAX);
-        status.container_id = Some(format!("containerd://{}", newest.id));
-        status.image = full_name(&newest, machine);
-        status.image_id = newest.image_digest.as_ref().to_owned();
-        // A container that does not run gets the allocated resources when it starts. Source:
-        // `convertContainerStatusResources`.
-        let actual_resources = slot.actual_resources.as_deref().or(spec.resources.as_ref());
-        status.resources = actual_resources.cloned();
-        status.allocated_resources = spec.resources.as_ref().and_then(|resources| resources.requests.clone());
+        let Some(newest) = slot.current.and_then(|id| machine.container(id)) else { return status };
+        status.instance = Some(Instance {
+            id: newest.id.0,
+            restart_count: i32::try_from(newest.config.attempt).unwrap_or(i32::MAX),
+            image: full_name(newest),
+            image_id: Arc::clone(&newest.image.info.digest),
+            actual_resources: slot.actual_resources.clone().filter(|actual| Some(&**actual) != spec.resources.as_ref()),
+        });
         match newest.state {
             _ if slot.is_reset => {
-                status.last_state = Some(ended_by_restart_of_all(terminated(&newest, spec, machine)));
-                let reason = Some(restart_all::REASON.to_owned());
-                let waiting = Some(ContainerStateWaiting { reason, message: None });
-                status.state = Some(ContainerState { waiting, ..ContainerState::default() });
+                status.last_state = terminated(newest, spec, machine).map(ended_by_restart_of_all);
+                status.state = State::Waiting { reason: restart_all::REASON, message: None };
             }
-            RuntimeState::Created => status.state = Some(self.waiting(slot)),
+            RuntimeState::Created => {}
             RuntimeState::Running => {
-                let started_at = newest.started_at.map(time::time);
-                let running = Some(ContainerStateRunning { started_at });
-                status.state = Some(ContainerState { running, ..ContainerState::default() });
-                if slot.role != Role::Ephemeral {
-                    status.started = Some(slot.is_started);
-                    status.ready = slot.is_started && slot.is_ready;
-                }
+                status.state = State::Running { since: newest.started_at.map(time::time) };
+                status.is_started = slot.role != Role::Ephemeral && slot.is_started;
+                status.is_ready = status.is_started && slot.is_ready;
             }
-            RuntimeState::Exited => self.ended(slot, &newest, &mut status, machine),
+            RuntimeState::Exited => self.ended(slot, newest, &mut status, machine),
         }
         status
     }
 
-    /// `recursiveReadOnly` applies only to read-only mounts.
-    fn mount_status(&self, mount: &VolumeMount) -> VolumeMountStatus {
-        let read_only = mount.read_only.filter(|only| *only);
-        let recursive = mount.recursive_read_only.as_deref().unwrap_or("Disabled");
-        VolumeMountStatus {
-            mount_path: mount.mount_path.clone(),
-            name: self.pod.volume_name(&mount.name).to_owned(),
-            read_only,
-            recursive_read_only: read_only.map(|_| recursive.replace("IfPossible", "Enabled")),
-            ..VolumeMountStatus::default()
-        }
-    }
-
     /// Shows the newest instance as terminated, or as waiting if its restart is delayed.
-    fn ended(&self, slot: &ContainerSlot, newest: &RuntimeStatus, status: &mut ContainerStatus, machine: &Machine) {
+    fn ended(&self, slot: &ContainerSlot, newest: &RuntimeContainer, status: &mut CompactContainer, machine: &Machine) {
         let spec = slot.spec(&self.pod);
-        let code = newest.exit.as_ref().map_or(0, |exit| exit.code);
-        let state = terminated(newest, spec, machine);
+        let state = terminated(newest, spec, machine).expect("a container that has exited has an exit");
+        let code = state.exit_code;
         let restarts = match slot.role {
             Role::Init => restart_policy::should_restart_init(&self.pod, spec, code),
             Role::Sidecar => self.pod.metadata.deletion_timestamp.is_none(),
@@ -251,30 +203,32 @@ impl PodWorker {
         };
         if restarts && slot.reason.is_some() && self.stage == Stage::Sync {
             status.last_state = Some(state);
-            status.state = Some(self.waiting(slot));
         } else {
-            status.state = Some(state);
+            status.state = State::Terminated(state);
         }
-        status.ready = slot.role == Role::Init && code == 0;
+        status.is_ready = slot.role == Role::Init && code == 0;
     }
 
-    fn waiting(&self, slot: &ContainerSlot) -> ContainerState {
+    fn waiting(&self, slot: &ContainerSlot) -> State {
         let has_inits = slot.role != Role::Ephemeral && self.slots.iter().any(ContainerSlot::is_init);
         let default = if has_inits { "PodInitializing" } else { "ContainerCreating" };
         let reason = slot.reason.as_ref().filter(|_| self.stage == Stage::Sync);
-        let waiting = ContainerStateWaiting {
-            reason: Some(reason.map_or(default, |reason| reason.reason).to_owned()),
-            message: reason.map(|reason| reason.message.to_string()).filter(|message| !message.is_empty()),
-        };
-        ContainerState { waiting: Some(waiting), ..ContainerState::default() }
+        State::Waiting {
+            reason: reason.map_or(default, |reason| reason.reason),
+            message: reason.map(|reason| Arc::clone(&reason.message)).filter(|message| !message.is_empty()),
+        }
     }
 }
 
-fn terminated(runtime: &RuntimeStatus, spec: &podlab_model::core::Container, machine: &Machine) -> ContainerState {
-    let Some(exit) = &runtime.exit else { return ContainerState::default() };
+fn terminated(
+    runtime: &RuntimeContainer,
+    spec: &Container,
+    machine: &Machine,
+) -> Option<Box<ContainerStateTerminated>> {
+    let exit = runtime.exit.as_ref()?;
     let started_at = runtime.started_at.unwrap_or(exit.at);
-    let message = termination_message::of(runtime, exit, spec, machine);
-    let terminated = ContainerStateTerminated {
+    let message = termination_message::of(&runtime.status(), exit, spec, machine);
+    Some(Box::new(ContainerStateTerminated {
         container_id: Some(format!("containerd://{}", runtime.id)),
         exit_code: exit.code,
         finished_at: Some(time::time(exit.at)),
@@ -282,24 +236,21 @@ fn terminated(runtime: &RuntimeStatus, spec: &podlab_model::core::Container, mac
         reason: Some(exit.reason.as_str().to_owned()),
         signal: None,
         started_at: Some(time::time(started_at)),
-    };
-    ContainerState { terminated: Some(terminated), ..ContainerState::default() }
+    }))
 }
 
-fn ended_by_restart_of_all(mut state: ContainerState) -> ContainerState {
-    if let Some(ended) = &mut state.terminated {
-        ended.reason = Some(restart_all::REASON.to_owned());
-        ended.exit_code = SIGKILL_EXIT_CODE;
-    }
-    state
+fn ended_by_restart_of_all(mut ended: Box<ContainerStateTerminated>) -> Box<ContainerStateTerminated> {
+    ended.reason = Some(restart_all::REASON.to_owned());
+    ended.exit_code = SIGKILL_EXIT_CODE;
+    ended
 }
 
 /// `docker.io/library/nginx:1.27`: containerd reports full names.
-fn full_name(status: &RuntimeStatus, machine: &Machine) -> String {
-    let image = &status.image;
+fn full_name(container: &RuntimeContainer) -> Arc<str> {
+    let image = &container.config.image;
     // An image that was found by its digest may be stored under another name.
-    if let Some(container) = machine.container(status.id).filter(|_| !image.contains('@')) {
-        return container.image.info.reference.as_ref().to_owned();
+    if !image.contains('@') {
+        return Arc::clone(&container.image.info.reference);
     }
-    podlab_machine::image::Reference::parse(image).map_or_else(|_| image.to_string(), |full| full.to_string())
+    podlab_machine::image::Reference::parse(image).map_or_else(|_| Arc::clone(image), |full| full.to_string().into())
 }

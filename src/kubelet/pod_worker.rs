@@ -8,9 +8,8 @@ use std::sync::Arc;
 use podlab_client::CallId;
 use podlab_engine::{CauseId, SimDuration, SimTime};
 use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
-use podlab_model::core::PodStatus;
 use podlab_model::resources::{Resources, pod_requests};
-use podlab_model::{Meta, Pod, PodPhase};
+use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase};
 
 use super::container_slot::ContainerSlot;
 use super::ephemeral;
@@ -101,7 +100,7 @@ pub struct Termination {
 #[derive(Clone, Debug, Default)]
 pub struct StatusReport {
     /// The status as last computed.
-    pub status: Arc<PodStatus>,
+    pub status: Arc<LazyPodStatus>,
     /// `Succeeded` or `Failed` as soon as that is certain. The status shows it when all containers have ended.
     pub final_phase: Option<PodPhase>,
     /// The request that writes the status.
@@ -170,7 +169,7 @@ impl PodWorker {
     pub fn new(number: PodNumber, pod: Arc<Pod>, source: Source, now: SimTime, cause: CauseId) -> Self {
         let (pod, resize) = resize::restore_allocated(ephemeral::merged(pod));
         // After a restart of the kubelet, the reported start time stays.
-        let seen_at = pod.status.start_time.as_ref().map_or(now, |at| podlab_model::time::sim_time(at.0));
+        let seen_at = pod.status.start_time().map_or(now, |at| podlab_model::time::sim_time(at.0));
         Self {
             number,
             slots: ContainerSlot::of(&pod),
@@ -210,7 +209,7 @@ impl PodWorker {
     #[must_use]
     pub fn has_released_resources(&self) -> bool {
         // The status is final only if `final_phase` is set, which is cheaper to read.
-        let reported = || self.report.status.phase.as_deref().and_then(PodPhase::parse);
+        let reported = || PodPhase::parse(self.report.status.phase());
         self.stage == Stage::Terminated
             || (self.report.final_phase.is_some() && reported().is_some_and(PodPhase::is_final))
     }

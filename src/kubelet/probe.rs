@@ -9,6 +9,7 @@ use podlab_engine::{SimDuration, SimTime};
 use podlab_machine::{ExecConfig, ExecId, HttpRequest, SocketId};
 use podlab_model::core::{Container, Probe};
 use podlab_model::metav1::IntOrString;
+use podlab_model::pod_status::State;
 
 use super::container_slot::Role;
 use super::hook::port_number;
@@ -172,6 +173,9 @@ impl PodWorker {
     /// Whether the reported status shows the container as running. Probes wait for that.
     fn is_reported_running(&self, slot: usize) -> bool {
         let (spec, status) = (self.slots[slot].spec(&self.pod), &self.report.status);
+        if let Some(compact) = status.compact() {
+            return compact.containers.get(slot).is_some_and(|it| matches!(it.state, State::Running { .. }));
+        }
         let init = status.init_container_statuses.iter().flatten();
         let mut status = status.container_statuses.iter().flatten().chain(init);
         let status = status.find(|status| status.name == spec.name).and_then(|status| status.state.as_ref());

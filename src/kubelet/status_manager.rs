@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use podlab_client::{Body, DeleteOptions, Outcome, Reason, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::core::PodStatus;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod};
 
@@ -58,11 +57,8 @@ impl PodWorker {
     /// Sends the status again if the node controller has marked the Pod as not ready while the node was unreachable. That leaves
     /// `ContainersReady` alone, which tells it from an earlier status of our own. Source: `needsReconcile`.
     pub fn reconcile_readiness(&mut self, scope: &mut Scope<'_, '_>) {
-        let holds = |status: &PodStatus, type_: &str| {
-            status.conditions.iter().flatten().any(|condition| condition.type_ == type_ && condition.status == "True")
-        };
-        let is_marked = holds(&self.pod.status, "ContainersReady") && !holds(&self.pod.status, "Ready");
-        if is_marked && self.report.is_acknowledged && holds(&self.report.status, "Ready") {
+        let is_marked = self.pod.status.holds("ContainersReady") && !self.pod.status.holds("Ready");
+        if is_marked && self.report.is_acknowledged && self.report.status.holds("Ready") {
             self.report.is_stale = true;
             self.report.is_acknowledged = false;
             self.send_status(scope);

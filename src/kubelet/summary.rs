@@ -84,7 +84,7 @@ impl Kubelet {
             }
             pods.push(json!({
                 "podRef": {"name": meta.name(), "namespace": meta.namespace(), "uid": meta.uid.as_deref().unwrap_or_default()},
-                "startTime": worker.pod.status.start_time,
+                "startTime": worker.pod.status.start_time(),
                 "containers": containers,
                 "cpu": cpu(at, milli, micros),
                 "memory": memory(at, bytes, None),

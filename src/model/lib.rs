@@ -6,7 +6,7 @@
 //! **Invariants.** An [`Object`] is shared and copy-on-write. Clones of a [`Pod`] share its spec and status, because a cluster
 //! can hold hundreds of thousands of Pods.
 //!
-//! Reading order: [`kind`], [`object`], [`pod`], [`node`], [`meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
+//! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
 //! [`custom_kind`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats:
 //! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
 //! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
@@ -52,9 +52,11 @@ pub mod patch;
 pub mod per_pod_spec;
 pub mod pod;
 pub mod pod_phase;
+pub mod pod_status;
 pub mod quantity;
 pub mod removed_api;
 pub mod resources;
+pub mod runtime_id;
 pub mod schema;
 pub mod selector;
 mod shared_spec;
@@ -76,6 +78,7 @@ pub use meta::Meta;
 pub use object::{Object, Resource};
 pub use pod::Pod;
 pub use pod_phase::PodPhase;
+pub use pod_status::LazyPodStatus;
 pub use quantity::Quantity;
 pub use resources::Resources;
 pub use selector::Selector;

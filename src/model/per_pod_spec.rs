@@ -52,8 +52,17 @@ impl PerPodSpec {
 
     /// Maps a volume name in the shared spec to its real name.
     pub(super) fn volume_name<'a>(&'a self, name: &'a str) -> &'a str {
-        self.token_volume.as_deref().filter(|_| name == TOKEN_VOLUME_PLACEHOLDER).unwrap_or(name)
+        volume_name(self.token_volume.as_deref(), name)
     }
+
+    #[must_use]
+    pub fn token_volume(&self) -> Option<&Arc<str>> {
+        self.token_volume.as_ref()
+    }
+}
+
+pub(crate) fn volume_name<'a>(token_volume: Option<&'a str>, name: &'a str) -> &'a str {
+    token_volume.filter(|_| name == TOKEN_VOLUME_PLACEHOLDER).unwrap_or(name)
 }
 
 /// The name of the token volume, if there is exactly one candidate.

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::per_pod_spec::PerPodSpec;
 use super::pod_phase::PodPhase;
+use super::pod_status::LazyPodStatus;
 
 /// A `core/v1` Pod. The `k8s_openapi` type holds spec and status inline (about 2.5 KB). Here a status update does not copy the
 /// spec, and past revisions and checkpoints share whatever is unchanged.
@@ -20,7 +21,7 @@ pub struct Pod {
     /// The spec without the [per-Pod fields](PerPodSpec). Modify it through [`Pod::spec_mut`].
     pub spec: Arc<PodSpec>,
     /// Modify it through [`Pod::status_mut`].
-    pub status: Arc<PodStatus>,
+    pub status: Arc<LazyPodStatus>,
     /// Separate from `spec`, so that binding the Pod does not copy the spec.
     own: PerPodSpec,
 }
@@ -33,7 +34,7 @@ struct Wire {
     #[serde(default)]
     spec: Arc<PodSpec>,
     #[serde(default)]
-    status: Arc<PodStatus>,
+    status: PodStatus,
     #[serde(default, rename = "apiVersion")]
     _api_version: IgnoredString,
     #[serde(default, rename = "kind")]
@@ -42,13 +43,13 @@ struct Wire {
 
 impl From<Wire> for Pod {
     fn from(wire: Wire) -> Self {
-        Self { status: wire.status, ..Self::new(wire.metadata, wire.spec) }
+        Self { status: Arc::new(wire.status.into()), ..Self::new(wire.metadata, wire.spec) }
     }
 }
 
 /// A shared default status.
-fn empty_status() -> Arc<PodStatus> {
-    static NONE: OnceLock<Arc<PodStatus>> = OnceLock::new();
+fn empty_status() -> Arc<LazyPodStatus> {
+    static NONE: OnceLock<Arc<LazyPodStatus>> = OnceLock::new();
     Arc::clone(NONE.get_or_init(Arc::default))
 }
 
@@ -69,7 +70,7 @@ impl Serialize for Pod {
         fields.serialize_field("kind", "Pod")?;
         fields.serialize_field("metadata", &self.metadata)?;
         fields.serialize_field("spec", &*self.full_spec())?;
-        fields.serialize_field("status", &*self.status)?;
+        fields.serialize_field("status", &*self.status.to_api())?;
         fields.end()
     }
 }
@@ -89,7 +90,7 @@ impl Pod {
 
     /// A Pod with an empty spec, for the kubelet's status updates.
     #[must_use]
-    pub fn with_status_only(metadata: ObjectMeta, status: Arc<PodStatus>) -> Self {
+    pub fn with_status_only(metadata: ObjectMeta, status: Arc<LazyPodStatus>) -> Self {
         static NO_SPEC: OnceLock<Arc<PodSpec>> = OnceLock::new();
         let spec = Arc::clone(NO_SPEC.get_or_init(Arc::default));
         Self { metadata, spec, status, own: PerPodSpec::default() }
@@ -136,7 +137,7 @@ impl Pod {
 
     /// Copy-on-write access to the status.
     pub fn status_mut(&mut self) -> &mut PodStatus {
-        Arc::make_mut(&mut self.status)
+        LazyPodStatus::make_mut(&mut self.status)
     }
 
     /// Empty until the Pod is bound.
@@ -148,7 +149,7 @@ impl Pod {
     /// `Pending`, `Running`, `Succeeded`, `Failed` or `Unknown`; empty before the first defaulting.
     #[must_use]
     pub fn phase(&self) -> &str {
-        self.status.phase.as_deref().unwrap_or_default()
+        self.status.phase()
     }
 
     #[must_use]
@@ -159,7 +160,8 @@ impl Pod {
     /// Whether the phase is Succeeded or Failed.
     #[must_use]
     pub fn is_terminal(&self) -> bool {
-        PodPhase::parse(self.phase()).is_some_and(PodPhase::is_final)
+        let phase = self.status.compact().map(|compact| compact.phase).or_else(|| PodPhase::parse(self.phase()));
+        phase.is_some_and(PodPhase::is_final)
     }
 
     /// Neither terminal nor terminating; controllers count only active Pods.
@@ -170,19 +172,19 @@ impl Pod {
 
     #[must_use]
     pub fn condition(&self, type_: &str) -> Option<&PodCondition> {
-        self.status.conditions.as_ref()?.iter().find(|condition| condition.type_ == type_)
+        self.status.condition(type_)
     }
 
     /// Whether its Ready condition is True.
     #[must_use]
     pub fn is_ready(&self) -> bool {
-        self.condition("Ready").is_some_and(|condition| condition.status == "True")
+        self.status.holds("Ready")
     }
 
     /// Empty until the sandbox has an address.
     #[must_use]
     pub fn ip(&self) -> &str {
-        self.status.pod_ip.as_deref().unwrap_or_default()
+        self.status.pod_ip().unwrap_or_default()
     }
 
     /// Excludes init and ephemeral containers.

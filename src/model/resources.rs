@@ -219,6 +219,11 @@ impl QosClass {
             Self::Guaranteed => "Guaranteed",
         }
     }
+
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        [Self::BestEffort, Self::Burstable, Self::Guaranteed].into_iter().find(|class| class.as_str() == text)
+    }
 }
 
 /// Only CPU and memory count.

@@ -98,7 +98,7 @@ impl MetricsServer {
     }
 
     fn pod(&self, pod: &Pod, now: SimTime) -> Option<Object> {
-        if pod.status.phase.as_deref() != Some("Running") {
+        if pod.phase() != "Running" {
             return None;
         }
         let name = (pod.metadata.namespace().into(), pod.metadata.name().into());

@@ -143,9 +143,9 @@ impl Policies {
 
 /// The IP of a Pod that is neither terminal nor on the host network.
 fn pod_network_ip(pod: &Pod) -> Option<IpAddr> {
-    let is_terminal = matches!(pod.status.phase.as_deref(), Some("Succeeded" | "Failed"));
+    let is_terminal = pod.is_terminal();
     let uses_host_network = pod.spec.host_network == Some(true);
-    let ip: Option<IpAddr> = pod.status.pod_ip.as_deref().and_then(|ip| ip.parse().ok());
+    let ip: Option<IpAddr> = pod.status.pod_ip().and_then(|ip| ip.parse().ok());
     ip.filter(|ip| !is_terminal && !uses_host_network && *ip != IpAddr::V4(Ipv4Addr::UNSPECIFIED))
 }
 

@@ -76,7 +76,7 @@ impl Scheduler {
         let nominated = info.nominated_node();
         if !nominated.is_empty() {
             self.cache.snapshot.nominate(nominated, Arc::clone(&info));
-        } else if old.is_some_and(|old| old.status.nominated_node_name.as_ref().is_some_and(|node| !node.is_empty())) {
+        } else if old.is_some_and(|old| old.status.nominated_node().is_some_and(|node| !node.is_empty())) {
             self.cache.snapshot.withdraw(&info.uid);
         }
         self.queue.update(info, ctx.cause, &self.algorithm.profiles, ctx.now);

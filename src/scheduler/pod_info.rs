@@ -51,7 +51,7 @@ impl PodInfo {
     /// Empty if there is none.
     #[must_use]
     pub fn nominated_node(&self) -> &str {
-        self.pod.status.nominated_node_name.as_deref().unwrap_or_default()
+        self.pod.status.nominated_node().unwrap_or_default()
     }
 
     #[must_use]

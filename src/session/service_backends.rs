@@ -113,7 +113,7 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
     Backend {
         pod: key_of(pod),
         node: pod.node_name().to_owned(),
-        ip: pod.status.pod_ip.clone().unwrap_or_default(),
+        ip: pod.ip().to_owned(),
         is_ready: pod.is_ready() && pod.metadata.deletion_timestamp.is_none(),
         ports: ports.iter().map(|port| port_state(pod, port, sandbox)).collect(),
     }

@@ -32,7 +32,7 @@ pub fn applies(quota: &ResourceQuota, object: &Object) -> bool {
 
 impl Scope<'_> {
     fn matches_pod(&self, pod: &Pod) -> bool {
-        let is_best_effort = pod.status.qos_class.as_deref() == Some("BestEffort");
+        let is_best_effort = pod.status.qos_class() == Some("BestEffort");
         let has_deadline = pod.spec.active_deadline_seconds.is_some_and(|seconds| seconds >= 0);
         match self.name {
             "Terminating" => has_deadline,

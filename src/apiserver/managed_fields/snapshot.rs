@@ -5,10 +5,10 @@ use std::sync::Arc;
 use crate::object_cell::ObjectCell;
 use crate::pod_interner::PodInterner;
 use crate::stored::Stored;
-use podlab_model::core::{PodSpec, PodStatus};
+use podlab_model::core::PodSpec;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::per_pod_spec::PerPodSpec;
-use podlab_model::{Object, Pod};
+use podlab_model::{LazyPodStatus, Object, Pod};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Snapshot {
@@ -25,7 +25,7 @@ pub(crate) struct PodSnapshot {
     /// `None` where labels, annotations, owners and finalizers are those of the next state.
     meta: Option<Box<ObjectMeta>>,
     spec: Arc<PodSpec>,
-    status: Arc<PodStatus>,
+    status: Arc<LazyPodStatus>,
     own: PerPodSpec,
 }
 

@@ -10,7 +10,7 @@ use podlab_engine::SimTime;
 use podlab_model::core::{
     Affinity, NodeAffinity, NodeSelectorRequirement, PodCondition, PodIP, PodSpec, PodStatus, Toleration,
 };
-use podlab_model::{Pod, time};
+use podlab_model::{LazyPodStatus, Pod, time};
 
 use super::{Strategy, internal_form, pod_spec, pod_subresources, qos, resources};
 
@@ -39,7 +39,7 @@ impl Strategy for Pod {
         if self.spec.scheduling_gates.as_ref().is_some_and(|gates| !gates.is_empty()) {
             status.conditions = Some(vec![scheduling_gated_condition(now)]);
         }
-        self.status = Arc::new(status);
+        self.status = Arc::new(status.into());
     }
 
     fn prepare_for_update(&mut self, old: &Self) {
@@ -75,17 +75,17 @@ impl Strategy for Pod {
 }
 
 /// Keeps `podIP` equal to `podIPs[0]`; on a conflict `podIP` wins. Source: `Convert_v1_PodStatus_To_core_PodStatus`.
-fn sync_pod_ips(status: &mut Arc<PodStatus>) {
-    let one = status.pod_ip.as_deref().filter(|ip| !ip.is_empty());
-    let first = status.pod_ips.iter().flatten().next().map(|one| one.ip.as_str());
+fn sync_pod_ips(status: &mut Arc<LazyPodStatus>) {
+    let one = status.pod_ip().filter(|ip| !ip.is_empty());
+    let first = status.pod_ips().next();
     match (one, first) {
         (Some(one), first) if first != Some(one) => {
             let ips = vec![PodIP { ip: one.to_owned() }];
-            Arc::make_mut(status).pod_ips = Some(ips);
+            LazyPodStatus::make_mut(status).pod_ips = Some(ips);
         }
         (None, Some(first)) => {
             let ip = first.to_owned();
-            Arc::make_mut(status).pod_ip = Some(ip);
+            LazyPodStatus::make_mut(status).pod_ip = Some(ip);
         }
         _ => {}
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use podlab_model::core::{NodeCondition, PodCondition};
-use podlab_model::{Object, Pod, Resource, apps, core, metav1, with_kinds};
+use podlab_model::{LazyPodStatus, Object, Pod, Resource, apps, core, metav1, with_kinds};
 
 use super::Strategy;
 
@@ -80,16 +80,19 @@ fn merge_node_status(old: &core::Node, sent: &Arc<core::Node>) -> core::Node {
 
 fn merge_pod_status(old: &Arc<Pod>, sent: &Arc<Pod>) -> Pod {
     let mut status = Arc::clone(&sent.status);
-    let (new, before) = (sent.status.conditions.as_deref().unwrap_or_default(), old.status.conditions.as_deref());
     let is_missing = |one: &&PodCondition| {
-        !TRANSIENT_CONDITIONS.contains(&one.type_.as_str()) && new.iter().all(|other| other.type_ != one.type_)
+        !TRANSIENT_CONDITIONS.contains(&one.type_.as_str()) && status.condition_state(&one.type_).is_none()
     };
-    let missing: Vec<PodCondition> = before.into_iter().flatten().filter(is_missing).cloned().collect();
+    // A compact status has all standard conditions.
+    let missing: Vec<PodCondition> = match status.compact() {
+        Some(_) => old.status.other_conditions().filter(is_missing).cloned().collect(),
+        None => old.status.conditions.iter().flatten().filter(is_missing).cloned().collect(),
+    };
     if !missing.is_empty() {
-        add_missing_conditions(&mut Arc::make_mut(&mut status).conditions, Some(&missing));
+        add_missing_conditions(&mut LazyPodStatus::make_mut(&mut status).conditions, Some(&missing));
     }
-    if status.qos_class.is_none() {
-        Arc::make_mut(&mut status).qos_class.clone_from(&old.status.qos_class);
+    if status.qos_class().is_none() {
+        LazyPodStatus::make_mut(&mut status).qos_class = old.status.qos_class().map(str::to_owned);
     }
     let mut pod = Pod::clone(old);
     pod.status = status;

@@ -132,7 +132,7 @@ impl Cluster {
         }
         let pods = self.all::<podlab_model::Pod>();
         let text = ip.to_string();
-        let Some(pod) = pods.iter().find(|pod| pod.status.pod_ip.as_deref() == Some(&text)) else { return };
+        let Some(pod) = pods.iter().find(|pod| pod.status.pod_ip() == Some(&text)) else { return };
         let selects = |policy: &Arc<NetworkPolicy>| {
             let selector = policy.spec.as_ref().and_then(|spec| spec.pod_selector.clone()).unwrap_or_default();
             policy.metadata.namespace() == pod.metadata.namespace()

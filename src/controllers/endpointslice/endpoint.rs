@@ -119,7 +119,7 @@ fn protocol(name: Option<&str>) -> &str {
 pub fn differs(old: &Pod, new: &Pod) -> bool {
     old.metadata.is_terminating() != new.metadata.is_terminating()
         || old.ip() != new.ip()
-        || old.status.pod_ips != new.status.pod_ips
+        || old.status.pod_ips().ne(new.status.pod_ips())
         || old.is_ready() != new.is_ready()
         || old.is_terminal() != new.is_terminal()
         || old.node_name() != new.node_name()

@@ -28,11 +28,11 @@ pub struct Counts {
 /// The time until a Pod has been ready for `min_ready` seconds; `None` if it is not ready.
 #[must_use]
 pub fn until_available(pod: &Pod, min_ready: i32, now: SimTime) -> Option<SimDuration> {
-    let condition = pod.condition("Ready").filter(|condition| condition.status == "True")?;
+    let condition = pod.status.condition_state("Ready").filter(|condition| condition.status == "True")?;
     if min_ready <= 0 {
         return Some(SimDuration::ZERO);
     }
-    let since = time::sim_time(condition.last_transition_time.as_ref()?.0);
+    let since = time::sim_time(condition.since?.0);
     Some((since + SimDuration::from_secs(u64::from(min_ready.unsigned_abs()))).since(now))
 }
 

@@ -1,7 +1,9 @@
 //! Runtime ids: `u64`s that display as 64 hexadecimal digits.
 
-use std::fmt::{self, Write};
+use std::fmt;
 use std::sync::Arc;
+
+use podlab_model::runtime_id::hexadecimal;
 
 macro_rules! id {
     ($(#[$doc:meta])* $name:ident) => {
@@ -47,21 +49,6 @@ id!(
     /// A request from a process to the world outside its sandbox.
     OutgoingId
 );
-
-/// The same number gives the same digits; neighbours look unrelated (splitmix64).
-fn hexadecimal(number: u64) -> String {
-    let mut state = number;
-    let mut word = || {
-        state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let mixed = (state ^ (state >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        mixed ^ (mixed >> 31)
-    };
-    let mut digits = String::with_capacity(64);
-    // Writing to a String cannot fail.
-    write!(digits, "{:016x}{:016x}{:016x}{:016x}", word(), word(), word(), word()).unwrap_or_default();
-    digits
-}
 
 /// The name of a volume that containers mount, unique per machine; for a PVC the name of its PersistentVolume.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

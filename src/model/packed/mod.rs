@@ -61,7 +61,7 @@ impl PackedObject {
         match &self.header {
             Header::Pod(spec, own) => {
                 let mut pod = Pod::from_parts(read(&mut value["metadata"]), Arc::clone(spec), own.clone());
-                pod.status = Arc::new(read(&mut value["status"]));
+                pod.status = Arc::new(read::<crate::core::PodStatus>(&mut value["status"]).into());
                 pod.into()
             }
             Header::Deployment(spec) => Deployment { spec: spec.clone(), ..read(&mut value) }.into(),
@@ -145,7 +145,7 @@ impl Packer {
         flat.clear();
         let (result, header) = match object {
             Object::Pod(pod) => (
-                WithoutSpec { metadata, status: &pod.status }.serialize(flat),
+                WithoutSpec { metadata, status: &*pod.status.to_api() }.serialize(flat),
                 Header::Pod(Arc::clone(&pod.spec), pod.per_pod_spec().clone()),
             ),
             Object::Deployment(one) => {

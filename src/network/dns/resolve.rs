@@ -153,8 +153,7 @@ impl CoreDns {
     fn namespace_of(&self, ip: IpAddr) -> Option<String> {
         let ip = ip.to_string();
         let pods = self.pods.as_ref()?.store().iter().filter_map(Pod::of);
-        let found =
-            pods.filter(|pod| pod.spec.host_network != Some(true)).find(|pod| pod.status.pod_ip.as_ref() == Some(&ip));
+        let found = pods.filter(|pod| pod.spec.host_network != Some(true)).find(|pod| pod.status.pod_ip() == Some(&ip));
         found.map(|pod| pod.metadata.namespace().to_owned())
     }
 }

@@ -14,9 +14,6 @@ type List = BTreeMap<String, WireQuantity>;
 
 /// The spec with the requests that count during a resize. `None` if those of the spec count.
 pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
-    let is_infeasible = pod
-        .condition("PodResizePending")
-        .is_some_and(|condition| condition.status == "True" && condition.reason.as_deref() == Some("Infeasible"));
     let has_settled = |container: &Container| {
         let wanted = requests(container.resources.as_ref());
         status_of(pod, &container.name).is_none_or(|status| {
@@ -24,9 +21,12 @@ pub(super) fn resized(pod: &Pod) -> Option<Arc<PodSpec>> {
             is_wanted(status.allocated_resources.as_ref()) && is_wanted(requests(status.resources.as_ref()))
         })
     };
-    if pod.spec.containers.iter().all(has_settled) {
+    if pod.status.has_resources_of(&pod.spec) || pod.spec.containers.iter().all(has_settled) {
         return None;
     }
+    let is_infeasible = pod
+        .condition("PodResizePending")
+        .is_some_and(|condition| condition.status == "True" && condition.reason.as_deref() == Some("Infeasible"));
     let mut spec = (*pod.spec).clone();
     for container in &mut spec.containers {
         let Some(status) = status_of(pod, &container.name) else { continue };

@@ -135,5 +135,5 @@ fn importance(pod: &PodInfo) -> (Reverse<i32>, SimTime) {
 
 /// A Pod that was not started counts as the latest.
 pub(super) fn started_at(pod: &PodInfo) -> SimTime {
-    pod.pod.status.start_time.as_ref().map_or(SimTime::MAX, |at| sim_time(at.0))
+    pod.pod.status.start_time().map_or(SimTime::MAX, |at| sim_time(at.0))
 }

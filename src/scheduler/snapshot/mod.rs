@@ -222,7 +222,7 @@ impl Snapshot {
         if !Arc::ptr_eq(&before.demand, &pod.demand) || old.metadata.is_terminating() != new.metadata.is_terminating() {
             self.record_change(slot, Change::Removed(Arc::clone(before)));
             self.record_change(slot, Change::Added(pod));
-        } else if old.status.start_time != new.status.start_time || old.status.conditions != new.status.conditions {
+        } else if !Arc::ptr_eq(&old.status, &new.status) {
             self.record_change(slot, Change::PodStatus);
         }
     }

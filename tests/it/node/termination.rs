@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::harness::World;
 
 fn status(world: &World, name: &str) -> PodStatus {
-    world.pod(name).status.as_ref().clone()
+    world.pod(name).status.to_api().into_owned()
 }
 
 #[test]

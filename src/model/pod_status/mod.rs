@@ -1,0 +1,207 @@
+//! The status of a Pod. A kubelet reports it in a [compact form](CompactStatus), a tenth of the size of the API's type, which
+//! is built when somebody first reads a field. What runs for every change of every Pod uses the methods instead.
+
+mod compact;
+#[cfg(test)]
+mod tests;
+
+use std::borrow::Cow;
+use std::ops::Deref;
+use std::sync::{Arc, OnceLock};
+
+use crate::core::{PodCondition, PodSpec, PodStatus};
+use crate::metav1::Time;
+
+pub use compact::{
+    CompactCondition, CompactContainer, CompactStatus, ContainerList, Extras, Instance, Reason, STANDARD_CONDITIONS,
+    State,
+};
+
+/// Dereferences to the API's [`PodStatus`].
+#[derive(Clone, Debug)]
+pub struct LazyPodStatus {
+    compact: Option<CompactStatus>,
+    /// Always set if there is no compact form.
+    full: OnceLock<Box<PodStatus>>,
+}
+
+/// A condition without its reason and message.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ConditionState<'a> {
+    pub status: &'a str,
+    /// `lastTransitionTime`.
+    pub since: Option<&'a Time>,
+}
+
+impl LazyPodStatus {
+    /// Empty before the first defaulting.
+    #[inline]
+    #[must_use]
+    pub fn phase(&self) -> &str {
+        match &self.compact {
+            Some(compact) => compact.phase.as_str(),
+            None => self.phase.as_deref().unwrap_or_default(),
+        }
+    }
+
+    #[must_use]
+    pub fn pod_ip(&self) -> Option<&str> {
+        self.compact.as_ref().map_or_else(|| self.pod_ip.as_deref(), |compact| compact.pod_ip.as_deref())
+    }
+
+    /// `podIPs`.
+    pub fn pod_ips(&self) -> impl Iterator<Item = &str> {
+        let listed = self.compact.is_none().then(|| self.pod_ips.iter().flatten());
+        let only = self.compact.as_ref().and_then(|compact| compact.pod_ip.as_deref());
+        listed.into_iter().flatten().map(|one| one.ip.as_str()).chain(only)
+    }
+
+    #[must_use]
+    pub fn start_time(&self) -> Option<&Time> {
+        self.compact.as_ref().map_or_else(|| self.start_time.as_ref(), |compact| Some(&compact.start_time))
+    }
+
+    #[must_use]
+    pub fn qos_class(&self) -> Option<&str> {
+        self.compact.as_ref().map_or_else(|| self.qos_class.as_deref(), |compact| Some(compact.qos_class.as_str()))
+    }
+
+    #[must_use]
+    pub fn nominated_node(&self) -> Option<&str> {
+        match &self.compact {
+            Some(compact) => compact.extras.as_ref()?.nominated_node.as_deref(),
+            None => self.nominated_node_name.as_deref(),
+        }
+    }
+
+    #[must_use]
+    pub fn condition_state(&self, type_: &str) -> Option<ConditionState<'_>> {
+        if let Some(condition) = self.compact.as_ref().and_then(|compact| compact.standard_condition(type_)) {
+            return Some(ConditionState { status: condition.status(), since: Some(&condition.since) });
+        }
+        let found = self.other_conditions().find(|condition| condition.type_ == type_)?;
+        Some(ConditionState { status: &found.status, since: found.last_transition_time.as_ref() })
+    }
+
+    /// Whether the condition of this type is True.
+    #[must_use]
+    pub fn holds(&self, type_: &str) -> bool {
+        self.condition_state(type_).is_some_and(|condition| condition.status == "True")
+    }
+
+    /// Builds the API's type only for one of the [`STANDARD_CONDITIONS`].
+    #[must_use]
+    pub fn condition(&self, type_: &str) -> Option<&PodCondition> {
+        let has_type = |condition: &&PodCondition| condition.type_ == type_;
+        if STANDARD_CONDITIONS.contains(&type_) {
+            self.conditions.iter().flatten().find(has_type)
+        } else {
+            self.other_conditions().find(has_type)
+        }
+    }
+
+    /// The conditions in their order. The [`STANDARD_CONDITIONS`] may be left out.
+    pub fn other_conditions(&self) -> impl Iterator<Item = &PodCondition> {
+        let (first, last) = match &self.compact {
+            Some(CompactStatus { extras: Some(extras), .. }) => {
+                (&extras.first_conditions[..], extras.last_condition.as_ref())
+            }
+            Some(_) => (&[][..], None),
+            None => (self.conditions.as_deref().unwrap_or_default(), None),
+        };
+        first.iter().chain(last)
+    }
+
+    /// The form in which a kubelet has reported it.
+    #[inline]
+    #[must_use]
+    pub fn compact(&self) -> Option<&CompactStatus> {
+        self.compact.as_ref()
+    }
+
+    /// True if all containers are known to have the resources that `spec` asks for.
+    #[must_use]
+    pub fn has_resources_of(&self, spec: &Arc<PodSpec>) -> bool {
+        let is_resizing =
+            |one: &CompactContainer| one.instance.as_ref().is_some_and(|it| it.actual_resources.is_some());
+        self.compact.as_ref().is_some_and(|it| Arc::ptr_eq(&it.spec, spec) && !it.containers.iter().any(is_resizing))
+    }
+
+    /// The API's type, without keeping it.
+    #[must_use]
+    pub fn to_api(&self) -> Cow<'_, PodStatus> {
+        match &self.compact {
+            Some(compact) if self.full.get().is_none() => Cow::Owned(compact.expand()),
+            _ => Cow::Borrowed(self),
+        }
+    }
+
+    /// Gives up the compact form.
+    pub fn make_mut(this: &mut Arc<Self>) -> &mut PodStatus {
+        if this.compact.is_some() {
+            *this = Arc::new(this.to_api().into_owned().into());
+        }
+        Arc::make_mut(this).full.get_mut().expect("a status has one of its forms")
+    }
+
+    /// The same status without the API's type, if that can be built again.
+    #[must_use]
+    pub fn shrunk(this: &Arc<Self>) -> Arc<Self> {
+        match &this.compact {
+            Some(compact) if this.full.get().is_some() => Arc::new(compact.clone().into()),
+            _ => Arc::clone(this),
+        }
+    }
+
+    #[deprecated(note = "use `to_api`")]
+    #[expect(
+        clippy::should_implement_trait,
+        reason = "`Pod::status` used to hold the API's type, which callers cloned"
+    )]
+    #[must_use]
+    pub fn clone(&self) -> PodStatus {
+        self.to_api().into_owned()
+    }
+}
+
+impl Deref for LazyPodStatus {
+    type Target = PodStatus;
+
+    #[inline]
+    fn deref(&self) -> &PodStatus {
+        self.full.get_or_init(|| Box::new(self.compact.as_ref().expect("a status has one of its forms").expand()))
+    }
+}
+
+/// Equality of the API's types.
+impl PartialEq for LazyPodStatus {
+    fn eq(&self, other: &Self) -> bool {
+        match (&self.compact, &other.compact) {
+            _ if std::ptr::eq(self, other) => true,
+            (Some(one), Some(other))
+                if Arc::ptr_eq(&one.spec, &other.spec) && one.token_volume == other.token_volume =>
+            {
+                one.has_same_values(other)
+            }
+            _ => self.start_time() == other.start_time() && self.to_api() == other.to_api(),
+        }
+    }
+}
+
+impl Default for LazyPodStatus {
+    fn default() -> Self {
+        PodStatus::default().into()
+    }
+}
+
+impl From<PodStatus> for LazyPodStatus {
+    fn from(status: PodStatus) -> Self {
+        Self { compact: None, full: Box::new(status).into() }
+    }
+}
+
+impl From<CompactStatus> for LazyPodStatus {
+    fn from(compact: CompactStatus) -> Self {
+        Self { compact: Some(compact), full: OnceLock::new() }
+    }
+}
