@@ -23,7 +23,6 @@ enum Form {
 }
 
 impl Form {
-    /// An object that was read once is likely to be read again, so it stays unpacked.
     fn unpacked(&mut self) -> &mut Object {
         if let Self::Packed(packed) = self {
             *self = Self::Plain(packed.unpack());
@@ -34,8 +33,8 @@ impl Form {
 }
 
 impl ObjectCell {
-    pub(crate) fn new(object: Object) -> Arc<Self> {
-        Arc::new(Self(Mutex::new(State { revision: Revision::NONE, form: Form::Plain(object) })))
+    pub(crate) fn new(object: Object) -> Self {
+        Self(Mutex::new(State { revision: Revision::NONE, form: Form::Plain(object) }))
     }
 
     /// The object, with or without a resourceVersion. A packed one stays packed.
@@ -53,6 +52,13 @@ impl ObjectCell {
     /// The object and its resourceVersion, which is the `revision` of the first call.
     pub(crate) fn stamped(&self, revision: Revision) -> (Revision, Object) {
         let state = &mut *self.lock();
+        // Events are read by the hundred thousand. Anything else that was read once is likely to be read again.
+        if let Form::Packed(packed) = &state.form
+            && packed.kind() == Kind::Event
+            && state.revision != Revision::NONE
+        {
+            return (state.revision, packed.unpack());
+        }
         let object = state.form.unpacked();
         if state.revision == Revision::NONE {
             state.revision = revision;
@@ -68,6 +74,10 @@ impl ObjectCell {
         {
             *form = Form::Packed(packed);
         }
+    }
+
+    pub(crate) fn is_shared(&self) -> bool {
+        matches!(&self.lock().form, Form::Plain(object) if object.is_shared())
     }
 
     pub(crate) fn kind(&self) -> Kind {

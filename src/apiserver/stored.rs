@@ -39,7 +39,7 @@ struct Inner {
 
 #[derive(Debug)]
 enum Content {
-    Object(Arc<ObjectCell>),
+    Object(ObjectCell),
     Allocation(Box<ObjectKey>),
     Deletion(Box<ObjectKey>),
     Opaque,
@@ -103,6 +103,11 @@ impl Stored {
         self.cell().filter(|cell| !cell.is_stamped()).map(|cell| cell.copy())
     }
 
+    /// The object, whose resourceVersion means nothing.
+    pub(crate) fn copy(&self) -> Option<Object> {
+        self.cell().map(ObjectCell::copy)
+    }
+
     /// The object with `revision` as its resourceVersion; `None` when it holds something else.
     #[must_use]
     pub fn object_at(&self, revision: Revision) -> Option<Object> {
@@ -152,7 +157,7 @@ impl Stored {
         self.cell().and_then(|cell| cell.node()).unwrap_or_default()
     }
 
-    pub(crate) fn cell(&self) -> Option<&Arc<ObjectCell>> {
+    pub(crate) fn cell(&self) -> Option<&ObjectCell> {
         let Content::Object(cell) = &self.0.content else { return None };
         Some(cell)
     }

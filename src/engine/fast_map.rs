@@ -1,4 +1,7 @@
 //! The hash map for what a large world has many of. A `BTreeMap` of names reads a dozen of them to find one.
 
 /// Iterates in the order of insertion, which a removal may change, but never in that of the hashes.
-pub type FastMap<K, V> = indexmap::IndexMap<K, V, foldhash::fast::FixedState>;
+pub type FastMap<K, V> = indexmap::IndexMap<K, V, Hasher>;
+
+/// Its results differ between machines, so nothing but speed may depend on them.
+pub type Hasher = foldhash::fast::FixedState;

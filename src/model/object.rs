@@ -89,6 +89,15 @@ macro_rules! objects {
                 }
             }
 
+            /// Whether it has another owner, so that a change would copy it.
+            #[must_use]
+            pub fn is_shared(&self) -> bool {
+                match self {
+                    $(Self::$kind(object) => Arc::strong_count(object) > 1,)+
+                    Self::Custom(object) => Arc::strong_count(object) > 1,
+                }
+            }
+
             /// Pointer equality, which is cheaper than `==`.
             #[must_use]
             pub fn same(&self, other: &Self) -> bool {

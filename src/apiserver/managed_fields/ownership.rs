@@ -9,7 +9,6 @@ use podlab_model::{Kind, Meta, Object};
 use super::manager::{Managers, entry_time};
 use super::snapshot::{Snapshot, same_meta};
 use super::update::{WriteTarget, to_go_value, zero_value};
-use crate::object_cell::ObjectCell;
 use crate::pod_interner::PodInterner;
 use crate::stored::Stored;
 
@@ -104,7 +103,8 @@ impl Ownership {
             }
             Node::Deferred(last) if last.depth >= depth_max => {
                 let computed = Self::from_managers(&self.managers(old));
-                computed.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to)
+                // The stored value would keep the whole chain alive.
+                computed.with_record(writer, Some(Snapshot::capture(old, Some(next), interner)), to)
             }
             _ => self.with_record(writer, Some(Snapshot::of_stored(stored, old, next, interner)), to),
         }
@@ -136,16 +136,16 @@ impl Ownership {
     pub(crate) fn deduplicate(&mut self, stored: &Object) {
         if let Some(Node::Deferred(last)) = self.0.as_mut().and_then(Arc::get_mut)
             && matches!(stored.kind(), Kind::Node | Kind::Endpoints)
-            && matches!(&last.to, Some(Snapshot::Object(sent)) if sent.copy() == *stored)
+            && matches!(&last.to, Some(Snapshot::Object(sent)) if sent.copy().as_ref() == Some(stored))
         {
             last.to = Some(Snapshot::Next);
         }
     }
 
     /// The copy that the last write keeps of what its client sent, unless that is a Pod.
-    pub(crate) fn submitted_object(&self) -> Option<&Arc<ObjectCell>> {
+    pub(crate) fn submitted_object(&self) -> Option<&Stored> {
         match self.0.as_deref()? {
-            Node::Deferred(WriteRecord { to: Some(Snapshot::Object(cell)), .. }) => Some(cell),
+            Node::Deferred(WriteRecord { to: Some(Snapshot::Object(sent)), .. }) => Some(sent),
             _ => None,
         }
     }

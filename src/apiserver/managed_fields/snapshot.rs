@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::object_cell::ObjectCell;
 use crate::pod_interner::PodInterner;
-use crate::stored::Stored;
+use crate::stored::{Record, Stored};
+use podlab_engine::CauseId;
 use podlab_model::core::PodSpec;
 use podlab_model::metav1::ObjectMeta;
 use podlab_model::per_pod_spec::PerPodSpec;
@@ -15,7 +15,7 @@ pub(crate) enum Snapshot {
     /// Pods are very numerous, so their specs and statuses are interned.
     Pod(Arc<PodSnapshot>),
     /// Any other object, shared.
-    Object(Arc<ObjectCell>),
+    Object(Stored),
     /// Equal to the state that followed it.
     Next,
 }
@@ -30,17 +30,19 @@ pub(crate) struct PodSnapshot {
 }
 
 impl Snapshot {
-    /// `object` is that of `stored`. Sharing its cell lets it be packed with the history.
+    /// `object` is that of `stored`. Sharing it lets the state it be packed with the history.
     pub(super) fn of_stored(stored: &Stored, object: &Object, next: &Object, interner: &mut PodInterner) -> Self {
-        match (object, stored.cell()) {
-            (Object::Node(_), Some(cell)) => Self::Object(Arc::clone(cell)),
+        match object {
+            Object::Node(_) => Self::Object(stored.clone()),
             _ => Self::capture(object, Some(next), interner),
         }
     }
 
     /// `next` is the following state, if it is already known.
     pub(crate) fn capture(object: &Object, next: Option<&Object>, interner: &mut PodInterner) -> Self {
-        let Object::Pod(pod) = object else { return Self::Object(ObjectCell::new(object.clone())) };
+        let Object::Pod(pod) = object else {
+            return Self::Object(Stored::new(Record::Object(object.clone()), CauseId::NONE));
+        };
         let meta = next.filter(|next| !same_meta(object.meta(), next.meta())).map(|_| Box::new(pod.metadata.clone()));
         let spec = match next {
             Some(Object::Pod(next)) if Arc::ptr_eq(&next.spec, &pod.spec) => Arc::clone(&pod.spec),
@@ -53,7 +55,7 @@ impl Snapshot {
     /// Rebuilds the object; `next` is the state that followed it.
     pub(super) fn restore(&self, next: &Object) -> Object {
         match self {
-            Self::Object(cell) => cell.copy(),
+            Self::Object(value) => value.copy().expect("a snapshot is of an object"),
             Self::Next => next.clone(),
             Self::Pod(snapshot) => {
                 let PodSnapshot { meta, spec, status, own } = &**snapshot;

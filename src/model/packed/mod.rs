@@ -1,32 +1,30 @@
 //! Objects in a compact form, for those that are kept but rarely read: past revisions and Events.
 //!
-//! Objects with the same fields share a [`Template`], which has the field names and the values of one of them. A packed object
-//! holds only the values that differ.
+//! Names, times and counts are taken out of an object. What remains is the same for many, which share it as a [`Template`].
 //!
-//! Reading order: this file, `flat` (an object as tokens and values), `template`.
+//! Reading order: this file, `fields` (which values are taken), `values`, `template`.
 
-mod flat;
+mod fields;
 mod template;
 #[cfg(test)]
 mod tests;
+mod values;
 
-use std::collections::BTreeMap;
+use std::hash::{BuildHasher, Hash};
 use std::sync::Arc;
 
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serde_json::Value;
+use podlab_engine::FastMap;
 
-use crate::apps::{Deployment, DeploymentSpec, ReplicaSet, ReplicaSetSpec};
-use crate::coordination::Lease;
-use crate::core::{Event, Node, PodSpec};
+use crate::core::PodSpec;
 use crate::per_pod_spec::PerPodSpec;
-use crate::{Kind, Object, Pod, from_value};
-use flat::Flat;
+use crate::{Kind, LazyPodStatus, Object, Pod};
 use template::Template;
+use values::Values;
 
-/// The packer forgets its templates when it has so many.
-const TEMPLATES_MAX: usize = 256;
+/// The packer forgets its templates when it has so many groups.
+const GROUPS_MAX: usize = 512;
+/// A group keeps the templates that were made last.
+const GROUP_LENGTH_MAX: usize = 4;
 /// A template is replaced after so many uses, because newer objects resemble each other more.
 const USES_MAX: u32 = 512;
 
@@ -37,15 +35,12 @@ pub struct PackedObject {
     header: Header,
 }
 
-/// The kind, and what is not packed because revisions share it or searches need it.
+/// What is not packed, because it is shared or small already, or because searches need it.
 #[derive(Clone, Debug)]
 enum Header {
-    Pod(Arc<PodSpec>, PerPodSpec),
-    Deployment(Option<Arc<DeploymentSpec>>),
-    ReplicaSet(Option<Arc<ReplicaSetSpec>>),
+    Pod(Arc<PodSpec>, PerPodSpec, Arc<LazyPodStatus>),
     Event { involved_name_hash: u64 },
-    Node,
-    Lease,
+    None,
 }
 
 impl PackedObject {
@@ -57,111 +52,105 @@ impl PackedObject {
 
     #[must_use]
     pub fn unpack(&self) -> Object {
-        let mut value = self.template.restore(&self.differences);
-        match &self.header {
-            Header::Pod(spec, own) => {
-                let mut pod = Pod::from_parts(read(&mut value["metadata"]), Arc::clone(spec), own.clone());
-                pod.status = Arc::new(read::<crate::core::PodStatus>(&mut value["status"]).into());
-                pod.into()
-            }
-            Header::Deployment(spec) => Deployment { spec: spec.clone(), ..read(&mut value) }.into(),
-            Header::ReplicaSet(spec) => ReplicaSet { spec: spec.clone(), ..read(&mut value) }.into(),
-            Header::Event { .. } => read::<Event>(&mut value).into(),
-            Header::Node => read::<Node>(&mut value).into(),
-            Header::Lease => read::<Lease>(&mut value).into(),
+        let mut object = self.template.restore(&self.differences);
+        if let (Object::Pod(pod), Header::Pod(spec, own, status)) = (&mut object, &self.header) {
+            let pod = Arc::make_mut(pod);
+            *pod = Pod::from_parts(std::mem::take(&mut pod.metadata), Arc::clone(spec), own.clone());
+            pod.status = Arc::clone(status);
         }
+        object
     }
 
     #[must_use]
     pub fn kind(&self) -> Kind {
-        match self.header {
-            Header::Pod(..) => Kind::Pod,
-            Header::Deployment(_) => Kind::Deployment,
-            Header::ReplicaSet(_) => Kind::ReplicaSet,
-            Header::Event { .. } => Kind::Event,
-            Header::Node => Kind::Node,
-            Header::Lease => Kind::Lease,
-        }
+        self.template.kind()
     }
 
     /// The node of a bound Pod.
     #[must_use]
     pub fn node(&self) -> Option<&Arc<str>> {
-        let Header::Pod(_, own) = &self.header else { return None };
+        let Header::Pod(_, own, _) = &self.header else { return None };
         own.node.as_ref()
     }
 
     /// False if this is certainly not an Event about an object of that name.
     #[must_use]
     pub fn may_involve(&self, name: &str) -> bool {
-        matches!(self.header, Header::Event { involved_name_hash } if involved_name_hash == hash(name.bytes()))
+        matches!(self.header, Header::Event { involved_name_hash } if involved_name_hash == hash(name))
     }
 }
 
-fn read<T: DeserializeOwned>(value: &mut Value) -> T {
-    from_value(value.take()).expect("a type reads what it has written")
-}
-
-/// FNV-1a.
-fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
-    bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+fn hash(value: impl Hash) -> u64 {
+    podlab_engine::fast_map::Hasher::default().hash_one(value)
 }
 
 /// Packs objects. What it has packed before affects only their size.
 #[derive(Clone, Debug, Default)]
 pub struct Packer {
-    /// With the number of their uses, by a hash of their tokens.
-    templates: BTreeMap<u64, (Arc<Template>, u32)>,
-    flat: Flat,
+    /// Templates with the number of their uses, by [`group_of`].
+    groups: FastMap<u64, Vec<(Arc<Template>, u32)>>,
+    values: Values,
     differences: Vec<u8>,
 }
 
-#[derive(Serialize)]
-struct WithoutSpec<'a, S> {
-    metadata: &'a crate::metav1::ObjectMeta,
-    status: &'a S,
+impl Packer {
+    /// Takes the values out of `object`, which is copied first if it is shared. `None`, and no change, unless the kind is
+    /// [supported](PackedObject::supports).
+    pub fn pack(&mut self, object: &mut Object) -> Option<PackedObject> {
+        let (group, header) = (group_of(object)?, Header::of(object));
+        self.values.clear();
+        fields::visit(object, &mut self.values);
+        if self.groups.len() >= GROUPS_MAX {
+            self.groups.clear();
+        }
+        let group = self.groups.entry(group).or_default();
+        let found = group.iter().rposition(|(template, _)| template.fits(object));
+        let at = found.filter(|at| group[*at].1 < USES_MAX).unwrap_or_else(|| {
+            if let Some(at) = found.or((group.len() == GROUP_LENGTH_MAX).then_some(0)) {
+                group.remove(at);
+            }
+            group.push((Arc::new(Template::new(object.clone(), self.values.clone())), 0));
+            group.len() - 1
+        });
+        let (template, uses) = &mut group[at];
+        *uses += 1;
+        self.differences.clear();
+        template.write_differences(&self.values, &mut self.differences);
+        Some(PackedObject { template: Arc::clone(template), differences: self.differences[..].into(), header })
+    }
 }
 
-impl Packer {
-    /// `None` unless the kind is [supported](PackedObject::supports) and the object can be restored.
-    pub fn pack(&mut self, object: &Object) -> Option<PackedObject> {
-        let header = self.flatten(object)?;
-        if self.templates.len() >= TEMPLATES_MAX {
-            self.templates.clear();
-        }
-        let new_entry = || (Arc::new(Template::new(self.flat.clone())), 0);
-        let entry = self.templates.entry(self.flat.hash_of_tokens()).or_insert_with(new_entry);
-        if entry.1 == USES_MAX || !entry.0.fits(&self.flat) {
-            *entry = new_entry();
-        }
-        entry.1 += 1;
-        self.differences.clear();
-        entry.0.write_differences(&self.flat, &mut self.differences);
-        Some(PackedObject { template: Arc::clone(&entry.0), differences: self.differences[..].into(), header })
-    }
-
-    fn flatten(&mut self, object: &Object) -> Option<Header> {
-        let (flat, metadata) = (&mut self.flat, object.meta());
-        flat.clear();
-        let (result, header) = match object {
-            Object::Pod(pod) => (
-                WithoutSpec { metadata, status: &*pod.status.to_api() }.serialize(flat),
-                Header::Pod(Arc::clone(&pod.spec), pod.per_pod_spec().clone()),
-            ),
-            Object::Deployment(one) => {
-                (WithoutSpec { metadata, status: &one.status }.serialize(flat), Header::Deployment(one.spec.clone()))
-            }
-            Object::ReplicaSet(one) => {
-                (WithoutSpec { metadata, status: &one.status }.serialize(flat), Header::ReplicaSet(one.spec.clone()))
+impl Header {
+    fn of(object: &Object) -> Self {
+        match object {
+            Object::Pod(pod) => {
+                Self::Pod(Arc::clone(&pod.spec), pod.per_pod_spec().clone(), LazyPodStatus::shrunk(&pod.status))
             }
             Object::Event(event) => {
-                let name = event.involved_object.name.as_deref().unwrap_or_default();
-                (event.serialize(flat), Header::Event { involved_name_hash: hash(name.bytes()) })
+                Self::Event { involved_name_hash: hash(event.involved_object.name.as_deref().unwrap_or_default()) }
             }
-            Object::Node(node) => (node.serialize(flat), Header::Node),
-            Object::Lease(lease) => (lease.serialize(flat), Header::Lease),
-            _ => return None,
-        };
-        result.ok().map(|()| header)
+            _ => Self::None,
+        }
     }
+}
+
+/// Objects that are likely to fit the same template get the same number.
+fn group_of(object: &Object) -> Option<u64> {
+    let meta = object.meta();
+    let sizes = [&meta.labels, &meta.annotations].map(|map| map.as_ref().map_or(0, |map| map.len()));
+    let likeness = match object {
+        Object::Pod(_) => hash(&meta.generate_name),
+        Object::Deployment(_) | Object::ReplicaSet(_) => hash(&meta.name),
+        Object::Event(event) => hash((&event.reason, &event.involved_object.field_path)),
+        Object::Lease(_) => hash(&meta.namespace),
+        Object::Node(node) => {
+            let spec = node.spec.as_ref().map(|spec| (spec.taints.as_ref().map(Vec::len), spec.pod_cidr.is_some()));
+            let status = node.status.as_ref().map(|status| {
+                (status.conditions.iter().flatten().last().map(|it| &it.status), status.images.as_ref().map(Vec::len))
+            });
+            hash((spec, status))
+        }
+        _ => return None,
+    };
+    Some(hash((object.kind().number(), sizes, likeness)))
 }

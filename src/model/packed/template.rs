@@ -1,34 +1,52 @@
-//! An object against which others of the same structure are stored.
+//! An object without its values, against which similar objects are stored.
 //!
-//! The differences are one record for each value that differs: the number of equal values before it, the length of the prefix
-//! that it shares with the template's value, the length of the rest, and the rest. Numbers are LEB128.
+//! The differences are one record for each value that differs from that of the first object: the number of equal values before
+//! it, the length of the prefix that both share, the length of the rest, and the rest. Numbers are LEB128.
 
-use serde_json::{Map, Value};
+use std::sync::Arc;
 
-use super::flat::{Flat, Token};
+use super::fields;
+use super::values::{Restorer, Values};
+use crate::{Kind, Object};
 
 #[derive(Debug)]
-pub(super) struct Template(Flat);
+pub(super) struct Template {
+    emptied: Object,
+    values: Values,
+}
 
 impl Template {
-    pub(super) fn new(flat: Flat) -> Self {
-        Self(flat)
+    pub(super) fn new(emptied: Object, values: Values) -> Self {
+        Self { emptied, values }
     }
 
-    pub(super) fn fits(&self, flat: &Flat) -> bool {
-        let is_same = |(one, other): (&&str, &&str)| std::ptr::eq(*one, *other) || one == other;
-        self.0.tokens == flat.tokens && self.0.fields.iter().zip(&flat.fields).all(is_same)
+    pub(super) fn kind(&self) -> Kind {
+        self.emptied.kind()
     }
 
-    /// `flat` must [fit](Self::fits).
-    pub(super) fn write_differences(&self, flat: &Flat, out: &mut Vec<u8>) {
+    /// Of a Pod only the metadata counts.
+    pub(super) fn fits(&self, emptied: &Object) -> bool {
+        match (&self.emptied, emptied) {
+            (Object::Pod(own), Object::Pod(other)) => own.metadata == other.metadata,
+            (Object::Deployment(own), Object::Deployment(other)) => {
+                is_same(&own.spec, &other.spec) && own.status == other.status && own.metadata == other.metadata
+            }
+            (Object::ReplicaSet(own), Object::ReplicaSet(other)) => {
+                is_same(&own.spec, &other.spec) && own.status == other.status && own.metadata == other.metadata
+            }
+            (own, other) => own == other,
+        }
+    }
+
+    /// `values` must be those of an object that [fits](Self::fits).
+    pub(super) fn write_differences(&self, values: &Values, out: &mut Vec<u8>) {
         let mut equal = 0;
-        for (own, value) in self.0.values().zip(flat.values()) {
-            if own == value {
+        for (own, value) in self.values.iter().zip(values.iter()) {
+            let prefix = common_prefix(own, value);
+            if prefix == own.len() && prefix == value.len() {
                 equal += 1;
                 continue;
             }
-            let prefix = own.iter().zip(value).take_while(|(one, other)| one == other).count();
             for number in [std::mem::take(&mut equal), prefix, value.len() - prefix] {
                 write_number(number, out);
             }
@@ -36,48 +54,29 @@ impl Template {
         }
     }
 
-    pub(super) fn restore(&self, mut differences: &[u8]) -> Value {
-        let mut values: Vec<Vec<u8>> = self.0.values().map(<[u8]>::to_vec).collect();
-        let mut remaining = values.iter_mut();
+    pub(super) fn restore(&self, mut differences: &[u8]) -> Object {
+        let (mut own, mut values) = (self.values.iter(), Values::default());
         while !differences.is_empty() {
             let [equal, prefix, length] = std::array::from_fn(|_| read_number(&mut differences));
-            let value = remaining.nth(equal).expect("the differences were made with this template");
-            value.truncate(prefix);
-            value.extend_from_slice(differences.split_off(..length).expect("a record is whole"));
+            own.by_ref().take(equal).for_each(|value| values.push(value));
+            values.push(&own.next().expect("the differences were made with this template")[..prefix]);
+            values.extend_last(differences.split_off(..length).expect("a record is whole"));
         }
-        let mut cursor =
-            Cursor { tokens: self.0.tokens.iter(), fields: self.0.fields.iter(), values: values.into_iter() };
-        cursor.next_value().expect("an object has tokens")
+        own.for_each(|value| values.push(value));
+        let mut object = self.emptied.clone();
+        fields::visit(&mut object, &mut Restorer(values.iter()));
+        object
     }
 }
 
-struct Cursor<'a> {
-    tokens: std::slice::Iter<'a, Token>,
-    fields: std::slice::Iter<'a, &'static str>,
-    values: std::vec::IntoIter<Vec<u8>>,
+fn is_same<T>(one: &Option<Arc<T>>, other: &Option<Arc<T>>) -> bool {
+    one.as_ref().map(Arc::as_ptr) == other.as_ref().map(Arc::as_ptr)
 }
 
-impl Cursor<'_> {
-    /// `None` at the end of a list or map.
-    fn next_value(&mut self) -> Option<Value> {
-        Some(match self.tokens.next()? {
-            Token::End => return None,
-            Token::Null => Value::Null,
-            Token::True => true.into(),
-            Token::False => false.into(),
-            Token::Field => (*self.fields.next()?).into(),
-            Token::Text => String::from_utf8(self.values.next()?).expect("it was a string").into(),
-            Token::Integer => i64::from_be_bytes(self.values.next()?.try_into().expect("it was an integer")).into(),
-            Token::List => std::iter::from_fn(|| self.next_value()).collect(),
-            Token::Map => {
-                let mut map = Map::new();
-                while let Some(Value::String(key)) = self.next_value() {
-                    map.insert(key, self.next_value()?);
-                }
-                map.into()
-            }
-        })
-    }
+fn common_prefix(one: &[u8], other: &[u8]) -> usize {
+    let words = one.as_chunks::<8>().0.iter().zip(other.as_chunks::<8>().0);
+    let start = 8 * words.take_while(|(one, other)| one == other).count();
+    start + one[start..].iter().zip(&other[start..]).take_while(|(one, other)| one == other).count()
 }
 
 fn write_number(mut number: usize, out: &mut Vec<u8>) {
