@@ -18,7 +18,7 @@ pub mod trace;
 pub mod vec_map;
 
 pub use agenda::Agenda;
-pub use fast_map::FastMap;
+pub use fast_map::{FastMap, FastSet};
 pub use history::{Divergence, History};
 pub use journal::Journal;
 pub use random::{Seed, Stream};

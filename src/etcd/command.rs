@@ -82,7 +82,7 @@ impl<V: Value> StateMachine for Store<V> {
     type Outcome = Outcome<V>;
 
     fn apply(&mut self, command: &Command<V>) -> Outcome<V> {
-        let mut events = Vec::new();
+        let mut events = Vec::with_capacity(1);
         let result = match &command.action {
             Action::Txn(txn) => {
                 let puts = if txn.has_put() { Puts::Some } else { Puts::None };

@@ -16,6 +16,10 @@ pub(super) struct SeenProposals {
 impl SeenProposals {
     /// Returns false for a duplicate.
     pub(super) fn insert(&mut self, number: u64) -> bool {
+        if number == self.below && self.above.is_empty() {
+            self.below += 1;
+            return true;
+        }
         if number < self.below || !self.above.insert(number) {
             return false;
         }

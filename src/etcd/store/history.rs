@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::FastMap;
+
 use super::key_range::KeyRange;
 use super::key_value::{Key, KeyValue, Revision};
 use crate::shared_list::SharedList;
@@ -23,7 +25,7 @@ pub struct Event<V> {
 pub(super) struct History<V> {
     events: SharedList<Event<V>>,
     /// The positions in `events` by [`directory_of`] their key. A watch of Services need not read every renewal of a Lease.
-    by_directory: BTreeMap<Key, SharedList<u64>>,
+    by_directory: FastMap<Key, SharedList<u64>>,
 }
 
 /// `/registry/pods/` of `/registry/pods/default/web`; `None` for a shorter path.
@@ -34,7 +36,7 @@ fn directory_of(key: &str) -> Option<&str> {
 
 impl<V: Clone> History<V> {
     pub(super) fn new() -> Self {
-        Self { events: SharedList::starting_at(0), by_directory: BTreeMap::new() }
+        Self { events: SharedList::starting_at(0), by_directory: FastMap::default() }
     }
 
     pub(super) fn push(&mut self, event: Event<V>) {

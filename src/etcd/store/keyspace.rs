@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::key_range::KeyRange;
 use super::key_value::KeyValue;
-use super::leaf::Leaf;
+use super::leaf::{Head, Leaf};
 
 /// A leaf that reaches this length is split in two.
 const LEAF_MAX: usize = 128;
@@ -32,19 +32,23 @@ impl<V> Keyspace<V> {
         self.leaves.get(self.leaf_index(key))?.get(key)
     }
 
-    /// Returns the replaced entry.
-    pub(super) fn insert(&mut self, entry: Arc<KeyValue<V>>) -> Option<Arc<KeyValue<V>>> {
-        let number = self.leaf_index(&entry.key);
+    /// Stores the entry that `make` derives from the previous one of `key`, and returns that.
+    pub(super) fn insert_with(
+        &mut self,
+        key: &str,
+        make: impl FnOnce(Option<&KeyValue<V>>) -> Arc<KeyValue<V>>,
+    ) -> Option<Arc<KeyValue<V>>> {
+        let number = self.leaf_index(key);
         let Some(leaf) = self.leaves.get_mut(number) else {
-            self.leaves.push(Leaf::new(vec![entry]));
+            self.leaves.push(Leaf::new(vec![make(None)]));
             self.len += 1;
             return None;
         };
-        let at = match leaf.search(&entry.key) {
-            Ok(at) => return Some(leaf.replace(at, entry)),
+        let at = match leaf.search(key) {
+            Ok(at) => return Some(leaf.replace(at, make(Some(leaf.at(at))))),
             Err(at) => at,
         };
-        leaf.insert(at, entry);
+        leaf.insert(at, make(None));
         self.len += 1;
         if leaf.len() == LEAF_MAX {
             // A leaf that grows at its end holds keys that arrive in order: leave it nearly full.
@@ -93,7 +97,8 @@ impl<V> Keyspace<V> {
 
     /// The leaf that holds or would hold `key`.
     fn leaf_index(&self, key: &str) -> usize {
-        let after = self.leaves.partition_point(|leaf| leaf.first_key() <= key);
+        let head = Head::of(key);
+        let after = self.leaves.partition_point(|leaf| leaf.starts_by(key, &head));
         after.saturating_sub(1)
     }
 
@@ -135,7 +140,7 @@ mod tests {
             if random.below(3) == 0 {
                 assert_eq!(keyspace.remove(&entry.key).is_some(), model.remove(&entry.key).is_some());
             } else {
-                assert_eq!(keyspace.insert(entry.clone()).is_some(), model.insert(entry.key.clone(), entry).is_some());
+                assert_eq!(keyspace.insert_with(&entry.key, |_| entry.clone()).is_some(), model.insert(entry.key.clone(), entry).is_some());
             }
         }
         assert_eq!(keyspace.len(), model.len());

@@ -7,10 +7,28 @@ use std::sync::Arc;
 
 use super::key_value::{Key, KeyValue};
 
+/// A search reads every so many abbreviations, then those in between. Reads that do not depend on each other overlap in time.
+const STRIDE: usize = 12;
+
+/// The start of a key, as numbers that sort as it does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Head([u64; 8]);
+
+impl Head {
+    pub(super) fn of(key: &str) -> Self {
+        let mut bytes = [0; 64];
+        let length = key.len().min(bytes.len());
+        bytes[..length].copy_from_slice(&key.as_bytes()[..length]);
+        let words = bytes.as_chunks().0;
+        Self(std::array::from_fn(|at| u64::from_be_bytes(words[at])))
+    }
+}
+
 /// Never empty while it is in the keyspace.
 #[derive(Clone, Debug)]
 pub(super) struct Leaf<V> {
     first_key: Key,
+    first_key_head: Head,
     /// All keys agree in so many bytes.
     prefix_len: usize,
     entries: Arc<Vec<(u64, Arc<KeyValue<V>>)>>,
@@ -21,11 +39,13 @@ impl<V> Leaf<V> {
         let (first_key, last_key) = (Arc::clone(&entries[0].key), &entries[entries.len() - 1].key);
         let prefix_len = first_key.bytes().zip(last_key.bytes()).take_while(|(one, other)| one == other).count();
         let entries = entries.into_iter().map(|entry| (abbreviation(&entry.key.as_bytes()[prefix_len..]), entry));
-        Self { first_key, prefix_len, entries: Arc::new(entries.collect()) }
+        Self { first_key_head: Head::of(&first_key), first_key, prefix_len, entries: Arc::new(entries.collect()) }
     }
 
-    pub(super) fn first_key(&self) -> &str {
-        &self.first_key
+    /// Whether its first key is at most `key`, which has that `head`.
+    pub(super) fn starts_by(&self, key: &str, head: &Head) -> bool {
+        let difference = self.first_key_head.0.iter().zip(&head.0).find(|(own, other)| own != other);
+        difference.map_or_else(|| *self.first_key <= *key, |(own, other)| own < other)
     }
 
     pub(super) fn len(&self) -> usize {
@@ -43,14 +63,23 @@ impl<V> Leaf<V> {
     /// As [`slice::binary_search`].
     pub(super) fn search(&self, key: &str) -> Result<usize, usize> {
         let Some(wanted) = self.abbreviate(key) else {
-            return Err(if key < self.first_key() { 0 } else { self.len() });
+            return Err(if *key < *self.first_key { 0 } else { self.len() });
         };
-        self.entries.binary_search_by(|(short, entry)| short.cmp(&wanted).then_with(|| (*entry.key).cmp(key)))
+        let strides = self.entries.chunks_exact(STRIDE).filter(|stride| stride[STRIDE - 1].0 < wanted).count();
+        let stride = self.entries[strides * STRIDE..].iter().take(STRIDE);
+        let start = strides * STRIDE + stride.filter(|(short, _)| *short < wanted).count();
+        let equal = self.entries[start..].iter().take_while(|(short, _)| *short == wanted).count();
+        let found = self.entries[start..start + equal].binary_search_by(|(_, entry)| (*entry.key).cmp(key));
+        found.map(|at| start + at).map_err(|at| start + at)
     }
 
     /// As [`slice::partition_point`].
     pub(super) fn partition_point(&self, is_before: impl Fn(&str) -> bool) -> usize {
         self.entries.partition_point(|(_, entry)| is_before(&entry.key))
+    }
+
+    pub(super) fn at(&self, at: usize) -> &Arc<KeyValue<V>> {
+        &self.entries[at].1
     }
 
     pub(super) fn replace(&mut self, at: usize, entry: Arc<KeyValue<V>>) -> Arc<KeyValue<V>> {
@@ -65,7 +94,7 @@ impl<V> Leaf<V> {
             return;
         };
         if at == 0 {
-            self.first_key = Arc::clone(&entry.key);
+            (self.first_key, self.first_key_head) = (Arc::clone(&entry.key), Head::of(&entry.key));
         }
         Arc::make_mut(&mut self.entries).insert(at, (short, entry));
     }
@@ -73,7 +102,7 @@ impl<V> Leaf<V> {
     pub(super) fn remove(&mut self, at: usize) -> Arc<KeyValue<V>> {
         let (_, removed) = Arc::make_mut(&mut self.entries).remove(at);
         if let Some((_, first)) = self.entries.first().filter(|_| at == 0) {
-            self.first_key = Arc::clone(&first.key);
+            (self.first_key, self.first_key_head) = (Arc::clone(&first.key), Head::of(&first.key));
         }
         removed
     }
@@ -93,8 +122,10 @@ impl<V> Leaf<V> {
 
 /// The first eight bytes as a number that sorts as they do.
 fn abbreviation(bytes: &[u8]) -> u64 {
+    if let Some(word) = bytes.first_chunk() {
+        return u64::from_be_bytes(*word);
+    }
     let mut word = [0; 8];
-    let length = bytes.len().min(word.len());
-    word[..length].copy_from_slice(&bytes[..length]);
+    word[..bytes.len()].copy_from_slice(bytes);
     u64::from_be_bytes(word)
 }

@@ -1,12 +1,12 @@
 //! Leases: a time to live that keys can be tied to. The store knows which keys a lease holds; when it runs out is known
 //! to the leader alone, which then revokes it through the log. The API server ties Events to leases of one hour.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 
 use super::key_value::Key;
-use podlab_engine::SimDuration;
+use podlab_engine::{FastSet, SimDuration};
 
 /// Displayed in hexadecimal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,7 +23,7 @@ impl fmt::Display for LeaseId {
 pub struct Lease {
     /// Counted from the grant or the last renewal.
     pub ttl: SimDuration,
-    pub keys: BTreeSet<Key>,
+    pub keys: FastSet<Key>,
 }
 
 /// All leases of a store; clones of the store share them.
@@ -36,7 +36,7 @@ impl Leases {
         if self.0.contains_key(&id) {
             return false;
         }
-        self.0.insert(id, Arc::new(Lease { ttl, keys: BTreeSet::new() })).is_none()
+        self.0.insert(id, Arc::new(Lease { ttl, keys: FastSet::default() })).is_none()
     }
 
     pub(super) fn revoke(&mut self, id: LeaseId) -> Option<Arc<Lease>> {
@@ -57,7 +57,7 @@ impl Leases {
             return;
         }
         if let Some(lease) = from.and_then(|id| self.0.get_mut(&id)) {
-            Arc::make_mut(lease).keys.remove(key);
+            Arc::make_mut(lease).keys.swap_remove(key);
         }
         if let Some(lease) = to.and_then(|id| self.0.get_mut(&id)) {
             Arc::make_mut(lease).keys.insert(key.clone());

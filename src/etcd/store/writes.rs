@@ -69,7 +69,9 @@ impl<V: Value> Store<V> {
     pub fn revoke(&mut self, id: LeaseId, events: &mut Vec<Event<V>>) -> Result<(), EtcdError> {
         let lease = self.leases.revoke(id).ok_or(EtcdError::LeaseNotFound)?;
         let first = events.len();
-        for key in &lease.keys {
+        let mut keys: Vec<_> = lease.keys.iter().collect();
+        keys.sort_unstable();
+        for key in keys {
             self.delete(key, events);
         }
         self.commit_revision(&events[first..]);
@@ -109,14 +111,17 @@ impl<V: Value> Store<V> {
 
     fn put(&mut self, key: &Key, value: V, lease: Option<LeaseId>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
         let revision = self.revision.next();
-        let previous = self.keys.get(key);
-        // One copy of the key serves every version of it.
-        let key = previous.map_or(key, |previous| &previous.key).clone();
-        let (create_revision, version) = previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
         self.backend.write(key.len() as u64 + value.size());
-        let written =
-            Arc::new(KeyValue { key: key.clone(), create_revision, mod_revision: revision, version, lease, value });
-        let previous = self.keys.insert(written.clone());
+        let mut written = None;
+        let previous = self.keys.insert_with(key, |previous| {
+            // One copy of the key serves every version of it.
+            let key = previous.map_or(key, |previous| &previous.key).clone();
+            let (create_revision, version) = previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
+            let entry = KeyValue { key, create_revision, mod_revision: revision, version, lease, value };
+            Arc::clone(written.insert(Arc::new(entry)))
+        });
+        let written = written.expect("the entry has been made");
+        let key = written.key.clone();
         self.leases.move_key(&key, previous.as_ref().and_then(|previous| previous.lease), lease);
         events.push(Event { revision, key, current: Some(written.clone()), previous: previous.clone() });
         OpResponse::Put { written, previous }
