@@ -21,7 +21,7 @@ impl Cluster {
             Signal::Input(input) => self.handle_input(*input),
             Signal::EtcdMessage { from, to, message } => self.on_etcd_message(from, to, *message),
             Signal::EtcdWake(etcd) => self.on_etcd_wake(etcd),
-            Signal::Request { server, incarnation, inbound } => self.on_request(server, incarnation, *inbound),
+            Signal::Request { server, incarnation, inbound } => self.on_request(server, incarnation, inbound),
             Signal::Cancel { server, actor, call_id } => self.control_plane.on_cancel(server, actor, call_id),
             Signal::ServerWake(server) => self.on_server_wake(server),
             Signal::Deliver { actor, incarnation, cause, incoming } => {

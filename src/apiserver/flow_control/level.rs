@@ -23,7 +23,7 @@ pub(super) struct Capacity {
 
 #[derive(Clone, Debug)]
 struct Entry {
-    inbound: Inbound,
+    inbound: Box<Inbound>,
     work: Work,
     /// The end of the wait, or of the execution.
     until: SimTime,
@@ -72,7 +72,7 @@ impl Level {
     }
 
     /// Whether the request is accepted.
-    pub(super) fn offer(&mut self, inbound: Inbound, work: Work, flow: &str, now: SimTime) -> bool {
+    pub(super) fn offer(&mut self, inbound: Box<Inbound>, work: Work, flow: &str, now: SimTime) -> bool {
         if self.waiting() == 0 && self.has_room_for(work) {
             self.executing.push(Entry { inbound, work, until: now + work.duration });
             return true;
@@ -97,7 +97,7 @@ impl Level {
     }
 
     /// Finished requests with their work, and those that timed out without.
-    pub(super) fn take_due(&mut self, now: SimTime) -> Vec<(Inbound, Option<Work>)> {
+    pub(super) fn take_due(&mut self, now: SimTime) -> Vec<(Box<Inbound>, Option<Work>)> {
         let finished = self.executing.extract_if(.., |entry| entry.until <= now);
         let mut due: Vec<_> = finished.map(|entry| (entry.inbound, Some(entry.work))).collect();
         for queue in self.queues.values_mut() {

@@ -25,6 +25,9 @@ use crate::stored::Stored;
 use configuration::Configuration;
 use work::Work;
 
+/// Whether a request may go on.
+type Verdict = Result<(), Box<Status>>;
+
 pub use configuration::DEFAULT_OBJECTS;
 pub(crate) use configuration::is_configuration_key;
 pub use level::Level;
@@ -101,10 +104,10 @@ impl FlowControl {
     /// Returns an exempt request at once. Any other comes back from `take_due`, unless it is rejected here.
     pub(crate) fn admit(
         &mut self,
-        inbound: Inbound,
+        inbound: Box<Inbound>,
         store: &Store<Stored>,
         now: SimTime,
-    ) -> Result<Option<Inbound>, Box<Status>> {
+    ) -> Result<Option<Box<Inbound>>, Box<Status>> {
         if !self.is_current {
             self.reload(store, now);
         }
@@ -132,7 +135,7 @@ impl FlowControl {
     }
 
     /// The requests whose work is done, and with an error those that have waited too long.
-    pub(crate) fn take_due(&mut self, now: SimTime) -> Vec<(Inbound, Result<(), Box<Status>>)> {
+    pub(crate) fn take_due(&mut self, now: SimTime) -> Vec<(Box<Inbound>, Verdict)> {
         let due = self.levels.values_mut().flat_map(|level| level.take_due(now));
         let counted = due.map(|(inbound, work)| {
             let usage = self.usage.entry(Arc::clone(&inbound.request.user.name)).or_default();

@@ -83,7 +83,7 @@ impl ApiServer {
     }
 
     /// Sends the next review that the request needs, or lets it continue when all are answered.
-    pub(super) fn ask_authorization_webhook(&mut self, mut pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn ask_authorization_webhook(&mut self, mut pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let options = Arc::clone(&self.authorizer.options);
         let config = options.webhook.as_ref().expect("requests wait only for a webhook that is configured");
         self.authorizer.webhook_answers.record(pending.calls.authorization_results(), config, ctx.now);

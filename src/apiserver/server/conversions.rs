@@ -22,7 +22,7 @@ impl ApiServer {
     /// Responds with the objects in the requested version.
     pub(super) fn respond_converted(
         &mut self,
-        pending: Pending,
+        pending: Box<Pending>,
         payload: Result<Payload, Box<Status>>,
         ctx: &mut Ctx<'_>,
     ) {
@@ -46,7 +46,7 @@ impl ApiServer {
     }
 
     /// Calls the webhook for the objects that need it; once all have their result, passes them on.
-    pub(super) fn convert(&mut self, mut pending: Pending, mut unconverted: Unconverted, ctx: &mut Ctx<'_>) {
+    pub(super) fn convert(&mut self, mut pending: Box<Pending>, mut unconverted: Unconverted, ctx: &mut Ctx<'_>) {
         let objects: Vec<&mut Object> = match &mut unconverted {
             Unconverted::Payload(payload) => payload.objects_mut().iter_mut().collect(),
             Unconverted::Events(batch) => batch.objects_mut().collect(),
@@ -67,7 +67,7 @@ impl ApiServer {
         }
     }
 
-    fn on_converted(&mut self, pending: Pending, payload: Payload, ctx: &mut Ctx<'_>) {
+    fn on_converted(&mut self, pending: Box<Pending>, payload: Payload, ctx: &mut Ctx<'_>) {
         let Payload::List(mut list) = payload else { return Self::respond(pending, Ok(payload), ctx) };
         let selection =
             Selection::from_request(&pending.inbound.request).expect("the list was read with this selection");

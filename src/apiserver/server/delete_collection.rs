@@ -18,7 +18,7 @@ pub(super) struct CollectionId(u64);
 #[derive(Clone, Debug)]
 pub(super) struct CollectionDeletion {
     id: CollectionId,
-    pending: Pending,
+    pending: Box<Pending>,
     /// The selected objects, returned in the response.
     list: List,
     /// The first deletion that failed.
@@ -27,7 +27,7 @@ pub(super) struct CollectionDeletion {
 
 impl ApiServer {
     /// Starts a deletion for each selected object.
-    pub(super) fn delete_collection(&mut self, pending: Pending, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    pub(super) fn delete_collection(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         let list = verbs::list::read(&pending.inbound.request, ctx.store)?;
         self.convert(pending, Unconverted::Payload(Box::new(Payload::List(list))), ctx);
         Ok(())
@@ -36,9 +36,14 @@ impl ApiServer {
     pub(super) fn delete_items(&mut self, pending: &Pending, list: &List, ctx: &mut Ctx<'_>) {
         self.next_collection += 1;
         let id = CollectionId(self.next_collection);
-        self.collections.push(CollectionDeletion { id, pending: pending.clone(), list: list.clone(), error: None });
+        self.collections.push(CollectionDeletion {
+            id,
+            pending: Box::new(pending.clone()),
+            list: list.clone(),
+            error: None,
+        });
         for item in &list.items {
-            let mut one = pending.clone();
+            let mut one = Box::new(pending.clone());
             // The individual responses are discarded.
             one.inbound.caller = Caller::NOBODY;
             one.inbound.request.verb = Verb::Delete;

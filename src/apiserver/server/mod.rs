@@ -188,7 +188,8 @@ impl ApiServer {
         self.watches.close_all(ctx.effects);
     }
 
-    pub fn handle(&mut self, inbound: Inbound, ctx: &mut Ctx<'_>) {
+    pub fn handle(&mut self, inbound: impl Into<Box<Inbound>>, ctx: &mut Ctx<'_>) {
+        let inbound = inbound.into();
         if self.running && self.options().webhook.is_some() {
             self.ask_authorization_webhook(Pending::new(inbound, ctx.now), ctx);
         } else {
@@ -199,8 +200,8 @@ impl ApiServer {
     /// Responds with the error if the stage fails.
     fn run_stage(
         &mut self,
-        stage: impl FnOnce(&mut Self, Inbound, &mut Ctx<'_>) -> Result<(), Box<Status>>,
-        inbound: Inbound,
+        stage: impl FnOnce(&mut Self, Box<Inbound>, &mut Ctx<'_>) -> Result<(), Box<Status>>,
+        inbound: Box<Inbound>,
         ctx: &mut Ctx<'_>,
     ) {
         let (caller, call_id) = (inbound.caller, inbound.ticket);
@@ -275,7 +276,7 @@ impl ApiServer {
     }
 
     /// Handles a kind that is never stored, such as SubjectAccessReview or TokenReview.
-    fn handle_review(&self, inbound: Inbound, ctx: &mut Ctx<'_>) {
+    fn handle_review(&self, inbound: Box<Inbound>, ctx: &mut Ctx<'_>) {
         let mut pending = Pending::new(inbound, ctx.now);
         let review_ctx = ReviewCtx {
             request: &pending.inbound.request,
@@ -290,7 +291,7 @@ impl ApiServer {
     }
 
     /// Authenticates and authorises a request, then passes it to flow control.
-    fn dispatch(&mut self, mut inbound: Inbound, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    fn dispatch(&mut self, mut inbound: Box<Inbound>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         if !self.running {
             return Err(Box::new(Status::no_connection("connection refused")));
         }
@@ -303,7 +304,7 @@ impl ApiServer {
         }
     }
 
-    fn route(&mut self, mut inbound: Inbound, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    fn route(&mut self, mut inbound: Box<Inbound>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         if let Some(backend) = aggregation::route(&inbound.request, ctx.store)? {
             Self::respond(Pending::new(inbound, ctx.now), Ok(backend), ctx);
             return Ok(());

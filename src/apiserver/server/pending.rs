@@ -1,5 +1,6 @@
 //! In-flight requests and the stage at which each is waiting.
 
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::admission::webhook::calls::{Call, Calls};
@@ -25,7 +26,7 @@ const FRESHNESS_TIMEOUT: SimDuration = SimDuration::from_secs(3);
 
 #[derive(Clone, Debug)]
 pub(super) struct Pending {
-    pub(super) inbound: Inbound,
+    pub(super) inbound: Box<Inbound>,
     pub(super) stage: Stage,
     /// How often a write was attempted.
     pub(super) attempts: u32,
@@ -78,9 +79,9 @@ pub(super) enum Stage {
 }
 
 impl Pending {
-    pub(super) fn new(inbound: Inbound, now: SimTime) -> Self {
+    pub(super) fn new(inbound: Box<Inbound>, now: SimTime) -> Box<Self> {
         let deadline = now + REQUEST_TIMEOUT;
-        Self {
+        Box::new(Self {
             inbound,
             stage: Stage::Recheck,
             attempts: 0,
@@ -93,23 +94,25 @@ impl Pending {
             collection: None,
             unconverted: None,
             deadline,
-        }
+        })
     }
 
     /// A placeholder for an etcd request that the server makes for itself.
-    pub(super) fn internal(stage: Stage) -> Self {
+    pub(super) fn internal(stage: Stage) -> Box<Self> {
         let user = Arc::new(User::new("system:apiserver", &[User::MASTERS]));
         let agent: Arc<str> = "kube-apiserver".into();
         let request = Request::new(&user, &agent, Verb::Get, Kind::Namespace, "");
         let inbound =
             Inbound { caller: Caller::NOBODY, ticket: CallId(0), actor: agent, cause: CauseId::NONE, request };
-        Self { stage, deadline: SimTime::MAX, ..Self::new(inbound, SimTime::ZERO) }
+        let mut pending = Self::new(Box::new(inbound), SimTime::ZERO);
+        (pending.stage, pending.deadline) = (stage, SimTime::MAX);
+        pending
     }
 }
 
 impl ApiServer {
     /// Holds a request until it is resumed or times out.
-    pub(super) fn suspend(&mut self, pending: Pending) -> RequestId {
+    pub(super) fn suspend(&mut self, pending: Box<Pending>) -> RequestId {
         self.next_request += 1;
         let id = RequestId(self.next_request);
         if pending.deadline != SimTime::MAX {
@@ -118,7 +121,7 @@ impl ApiServer {
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.insert(id);
         }
-        self.pending.insert(id, Box::new(pending));
+        self.pending.insert(id, pending);
         id
     }
 
@@ -127,26 +130,28 @@ impl ApiServer {
         self.suspend(Pending::internal(stage))
     }
 
-    pub(super) fn take_pending(&mut self, id: RequestId) -> Option<Pending> {
-        let pending = *self.pending.remove(&id)?;
+    pub(super) fn take_pending(&mut self, id: RequestId) -> Option<Box<Pending>> {
+        let pending = self.pending.remove(&id)?;
         self.timers.remove(&(pending.deadline, Timer::RequestTimeout(id)));
-        self.awaiting_revision.remove(&id);
+        if matches!(pending.stage, Stage::AwaitRevision(_)) {
+            self.awaiting_revision.remove(&id);
+        }
         Some(pending)
     }
 
-    pub(super) fn take_pending_where(&mut self, predicate: impl Fn(&Stage) -> bool) -> Vec<Pending> {
+    pub(super) fn take_pending_where(&mut self, predicate: impl Fn(&Stage) -> bool) -> VecDeque<Box<Pending>> {
         let ids: Vec<_> = self.pending.iter().filter(|(_, one)| predicate(&one.stage)).map(|(id, _)| *id).collect();
         ids.into_iter().filter_map(|id| self.take_pending(id)).collect()
     }
 
     /// Waits for a linearizable read.
-    pub(super) fn wait_for_read(&mut self, mut pending: Pending, stage: Stage, ctx: &mut Ctx<'_>) {
+    pub(super) fn wait_for_read(&mut self, mut pending: Box<Pending>, stage: Stage, ctx: &mut Ctx<'_>) {
         pending.stage = stage;
         let request = self.suspend(pending);
         ctx.effects.push(Effect::ReadIndex { request });
     }
 
-    pub(super) fn wait_for_revision(&mut self, mut pending: Pending, wanted: Revision, ctx: &Ctx<'_>) {
+    pub(super) fn wait_for_revision(&mut self, mut pending: Box<Pending>, wanted: Revision, ctx: &Ctx<'_>) {
         pending.stage = Stage::AwaitRevision(wanted);
         pending.deadline = ctx.now + FRESHNESS_TIMEOUT;
         self.suspend(pending);
@@ -172,8 +177,8 @@ impl ApiServer {
         }
     }
 
-    pub(super) fn respond(pending: Pending, payload: Result<Payload, Box<Status>>, ctx: &mut Ctx<'_>) {
-        let Inbound { caller, ticket: call_id, ref request, .. } = pending.inbound;
+    pub(super) fn respond(mut pending: Box<Pending>, payload: Result<Payload, Box<Status>>, ctx: &mut Ctx<'_>) {
+        let Inbound { caller, ticket: call_id, ref request, .. } = *pending.inbound;
         if caller != Caller::NOBODY {
             let kind = request.kind;
             let may_create = matches!(request.verb, Verb::Update | Verb::Patch);
@@ -181,7 +186,8 @@ impl ApiServer {
                 payload.objects_mut().iter_mut().for_each(|object| conversion::relabel(object, kind));
                 let is_new = pending.is_new && may_create && matches!(payload, Payload::Object(_));
                 let deprecated = deprecation::warning(kind).map(Arc::from);
-                let warnings = deprecated.into_iter().chain(pending.warnings).collect();
+                let mut warnings = std::mem::take(&mut pending.warnings);
+                warnings.splice(..0, deprecated);
                 Response { payload, warnings, is_new }
             });
             ctx.effects.push(Effect::Respond { caller, call_id, outcome });
@@ -194,7 +200,7 @@ impl ApiServer {
         }
         let deprecated = deprecation::warning(pending.inbound.request.kind).map(Arc::from);
         status.warnings = deprecated.into_iter().chain(pending.warnings.iter().cloned()).collect();
-        let Inbound { caller, ticket: call_id, .. } = pending.inbound;
+        let Inbound { caller, ticket: call_id, .. } = *pending.inbound;
         if caller != Caller::NOBODY {
             ctx.effects.push(Effect::Respond { caller, call_id, outcome: Err(status) });
         }

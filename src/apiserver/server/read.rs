@@ -32,7 +32,7 @@ enum WatchStart {
 
 impl ApiServer {
     /// Serves a get or list from the cache if it names a resourceVersion, otherwise after a linearizable read.
-    pub(super) fn read(&mut self, pending: Pending, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    pub(super) fn read(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         let request = &pending.inbound.request;
         if request.verb == Verb::List {
             list::check_options(request.verb, &request.options)?;
@@ -49,7 +49,7 @@ impl ApiServer {
         Ok(())
     }
 
-    pub(super) fn serve_read(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn serve_read(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
         let payload = match (request.verb, request.subresource) {
             (_, subresource) if subresource.is_stream() => verbs::proxy::locate(request, ctx.store),
@@ -88,7 +88,7 @@ impl ApiServer {
         self.evaluated_objects
     }
 
-    pub(super) fn on_revision_reached(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_revision_reached(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         if pending.inbound.request.verb != Verb::Watch {
             return self.serve_read(pending, ctx);
         }
@@ -98,7 +98,7 @@ impl ApiServer {
     }
 
     /// Opens a watch and sends what happened since the revision that it starts from.
-    pub(super) fn watch(&mut self, inbound: Inbound, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
+    pub(super) fn watch(&mut self, inbound: Box<Inbound>, ctx: &mut Ctx<'_>) -> Result<(), Box<Status>> {
         if !self.ready {
             return Err(initializing());
         }

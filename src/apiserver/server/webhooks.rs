@@ -18,7 +18,7 @@ impl ApiServer {
     }
 
     /// Sends the calls that the last attempt queued.
-    pub(super) fn call_webhooks(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
+    pub(super) fn call_webhooks(&mut self, mut pending: Box<Pending>, is_live: bool, ctx: &mut Ctx<'_>) {
         let mut in_flight = Vec::new();
         for (number, call) in (0_u32..).zip(std::mem::take(&mut pending.calls.queued)) {
             match &call.to {
@@ -95,7 +95,7 @@ impl ApiServer {
         }
     }
 
-    fn resume_after_webhooks(&mut self, mut pending: Pending, is_live: bool, ctx: &mut Ctx<'_>) {
+    fn resume_after_webhooks(&mut self, mut pending: Box<Pending>, is_live: bool, ctx: &mut Ctx<'_>) {
         if pending.calls.authorization_results().next().is_some() {
             return self.ask_authorization_webhook(pending, ctx);
         }

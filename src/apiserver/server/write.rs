@@ -50,7 +50,7 @@ impl ApiServer {
     }
 
     /// The first attempt, on the cached state.
-    pub(super) fn start_write(&mut self, mut pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn start_write(&mut self, mut pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let request = &pending.inbound.request;
         if request.kind == Kind::Event && request.verb != Verb::Delete && !self.try_use_event_lease(ctx) {
             pending.stage = Stage::AwaitEventLease;
@@ -62,14 +62,14 @@ impl ApiServer {
     }
 
     /// A further attempt, after a linearizable read.
-    pub(super) fn recheck(&mut self, pending: Pending, ctx: &mut Ctx<'_>) {
+    pub(super) fn recheck(&mut self, pending: Box<Pending>, ctx: &mut Ctx<'_>) {
         let live = cached_entry(&pending.inbound, ctx);
         self.attempt_write(pending, &live, true, ctx);
     }
 
     pub(super) fn attempt_write(
         &mut self,
-        mut pending: Pending,
+        mut pending: Box<Pending>,
         current: &CurrentEntry,
         is_live: bool,
         ctx: &mut Ctx<'_>,
@@ -119,7 +119,7 @@ impl ApiServer {
     }
 
     /// Retries later if the namespace's `default` ServiceAccount is missing; otherwise rejects.
-    fn reject_or_retry_later(&mut self, mut pending: Pending, status: Box<Status>, ctx: &mut Ctx<'_>) {
+    fn reject_or_retry_later(&mut self, mut pending: Box<Pending>, status: Box<Status>, ctx: &mut Ctx<'_>) {
         if pending.account_retries < ACCOUNT_TRIES && admission::is_default_missing(&pending.inbound.request, &status) {
             pending.account_retries += 1;
             pending.stage = Stage::Backoff;
@@ -132,7 +132,7 @@ impl ApiServer {
     }
 
     /// Proposes the next thing that has to be written: a charge to a quota, or the object.
-    fn propose_next(&mut self, mut pending: Pending, write: Box<Write>, ctx: &mut Ctx<'_>) {
+    fn propose_next(&mut self, mut pending: Box<Pending>, write: Box<Write>, ctx: &mut Ctx<'_>) {
         if let Some(charge) = write.charges.first() {
             let key = storage_key::for_object(Kind::ResourceQuota, &pending.inbound.request.namespace, &charge.quota);
             let quota = ctx.store.get(&key).cloned();
@@ -147,7 +147,13 @@ impl ApiServer {
     }
 
     /// Proposes the write's first remaining quota charge.
-    fn charge_quota(&mut self, mut pending: Pending, mut write: Box<Write>, quota: CurrentEntry, ctx: &mut Ctx<'_>) {
+    fn charge_quota(
+        &mut self,
+        mut pending: Box<Pending>,
+        mut write: Box<Write>,
+        quota: CurrentEntry,
+        ctx: &mut Ctx<'_>,
+    ) {
         let Some(charge) = write.charges.first() else { return self.propose_next(pending, write, ctx) };
         match quota_writes::charge_txn(quota.as_deref(), charge, pending.cause.unwrap_or_default()) {
             // The quota has been deleted.
@@ -171,7 +177,7 @@ impl ApiServer {
     /// The transaction's comparison failed: retry on the live state, or report AlreadyExists.
     fn on_write_conflict(
         &mut self,
-        mut pending: Pending,
+        mut pending: Box<Pending>,
         write: &Write,
         response: &TxnResponse<Stored>,
         ctx: &mut Ctx<'_>,
@@ -199,7 +205,7 @@ impl ApiServer {
 
     fn on_write_committed(
         &mut self,
-        pending: Pending,
+        pending: Box<Pending>,
         write: &Write,
         response: &TxnResponse<Stored>,
         ctx: &mut Ctx<'_>,

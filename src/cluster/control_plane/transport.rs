@@ -179,7 +179,7 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn on_request(&mut self, server: ControlPlaneIndex, incarnation: u32, inbound: Inbound) {
+    pub(crate) fn on_request(&mut self, server: ControlPlaneIndex, incarnation: u32, inbound: Box<Inbound>) {
         let control_plane = &self.control_plane[server];
         if control_plane.is_server_running() && control_plane.server_incarnation == incarnation {
             self.with_server(server, |server, ctx| server.handle(inbound, ctx));
