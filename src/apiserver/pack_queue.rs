@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::{Event, Store};
 use podlab_model::Kind;
 use podlab_model::packed::{PackedObject, Packer};
@@ -12,30 +13,32 @@ use crate::stored::Stored;
 const KEYS_MIN: usize = 1_000;
 /// So many objects wait, because other servers read a change a little later.
 const LENGTH_MIN: usize = 32;
-/// Up to so many wait for informers to let go of the oldest, which would have to be copied.
+/// An object that an informer still holds would have to be copied. It waits for so long, unless there are too many.
+const WAIT_MAX: SimDuration = SimDuration::from_millis(20);
 const LENGTH_MAX: usize = 2_048;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PackQueue {
-    waiting: VecDeque<Stored>,
+    waiting: VecDeque<(SimTime, Stored)>,
     packer: Packer,
 }
 
 impl PackQueue {
-    pub(crate) fn on_applied(&mut self, events: &[Event<Stored>], store: &Store<Stored>) {
+    pub(crate) fn on_applied(&mut self, events: &[Event<Stored>], store: &Store<Stored>, now: SimTime) {
         if store.key_count() < KEYS_MIN {
             return;
         }
         for event in events {
-            self.push(event.previous.as_ref().map(|entry| &entry.value));
+            self.push(event.previous.as_ref().map(|entry| &entry.value), now);
             if let Some(written) = event.current.as_ref().map(|entry| &entry.value) {
-                self.push(Some(written).filter(|value| value.kind() == Some(Kind::Event)));
-                self.push(written.ownership().submitted_object());
+                self.push(Some(written).filter(|value| value.kind() == Some(Kind::Event)), now);
+                self.push(written.ownership().submitted_object(), now);
             }
         }
         while self.waiting.len() > LENGTH_MIN {
-            let cell = self.waiting[0].cell().expect("only objects wait");
-            if self.waiting.len() <= LENGTH_MAX && cell.is_shared() {
+            let (since, value) = &self.waiting[0];
+            let cell = value.cell().expect("only objects wait");
+            if self.waiting.len() <= LENGTH_MAX && now.since(*since) < WAIT_MAX && cell.is_shared() {
                 break;
             }
             cell.pack(&mut self.packer);
@@ -43,7 +46,9 @@ impl PackQueue {
         }
     }
 
-    fn push(&mut self, value: Option<&Stored>) {
-        self.waiting.extend(value.filter(|value| value.kind().is_some_and(PackedObject::supports)).cloned());
+    fn push(&mut self, value: Option<&Stored>, now: SimTime) {
+        if let Some(value) = value.filter(|value| value.kind().is_some_and(PackedObject::supports)) {
+            self.waiting.push_back((now, value.clone()));
+        }
     }
 }

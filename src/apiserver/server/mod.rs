@@ -255,7 +255,7 @@ impl ApiServer {
             self.dynamic_admission_cache = None;
         }
         self.watches.fan_out(events, ctx.effects);
-        self.pack_queue.on_applied(events, ctx.store);
+        self.pack_queue.on_applied(events, ctx.store, ctx.now);
         self.convert_watch_events(ctx);
         self.resume_revision_waiters(revision, ctx);
     }
