@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
 use podlab_engine::{CauseId, SimTime, Stream};
-use podlab_etcd::{Compare, Condition, Key, KeyRange, Op, Revision, Store};
+use podlab_etcd::{Compare, Condition, Key, KeyRange, Op, Revision, Store, Txn};
 use podlab_model::core::{Service, ServiceSpec};
 use podlab_model::{Kind, Meta, Object, ObjectKey};
 
@@ -44,10 +44,14 @@ impl AllocationChanges {
         Self { released: allocated_keys(service).into_iter().collect(), ..Self::default() }
     }
 
-    /// Transaction guards: no newly allocated key may exist yet.
-    pub(super) fn compare(&self) -> impl Iterator<Item = Compare> {
+    /// Adds them to the transaction that writes `holder`. No newly allocated key may exist yet.
+    pub(super) fn add_to(&self, txn: &mut Txn<Stored>, holder: &Stored) {
+        if self.allocated.is_empty() && self.released.is_empty() {
+            return;
+        }
         let absent = Condition::ModRevision(Revision::NONE);
-        self.allocated.iter().map(move |key| Compare { key: key.clone(), condition: absent })
+        txn.compare.extend(self.allocated.iter().map(|key| Compare { key: key.clone(), condition: absent }));
+        txn.success.extend(self.ops(&holder.copy().expect("the holder is a Service").key(), holder.cause()));
     }
 
     pub(super) fn ops(&self, holder: &ObjectKey, cause: CauseId) -> impl Iterator<Item = Op<Stored>> {

@@ -45,10 +45,6 @@ impl ObjectCell {
         }
     }
 
-    pub(crate) fn is_stamped(&self) -> bool {
-        self.lock().revision != Revision::NONE
-    }
-
     /// The object and its resourceVersion, which is the `revision` of the first call.
     pub(crate) fn stamped(&self, revision: Revision) -> (Revision, Object) {
         let state = &mut *self.lock();

@@ -1,10 +1,10 @@
 //! Interning of Pod specs and statuses, to save memory: Pods of one template share a spec, and Pods bound in the same second
 //! share a status.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_model::core::PodSpec;
+use podlab_engine::{FastMap, SimTime};
+use podlab_model::core::{PodSpec, PodStatus};
 use podlab_model::{LazyPodStatus, Meta, Pod};
 
 /// Cache capacity; larger than the number of owners that create Pods at the same time.
@@ -16,6 +16,14 @@ pub(super) struct PodInterner {
     submitted: SpecsByOwner,
     stored: SpecsByOwner,
     status: Option<Arc<LazyPodStatus>>,
+    last_binding: Option<Binding>,
+}
+
+#[derive(Clone, Debug)]
+struct Binding {
+    second: u64,
+    before: Arc<LazyPodStatus>,
+    after: Arc<LazyPodStatus>,
 }
 
 impl PodInterner {
@@ -25,6 +33,22 @@ impl PodInterner {
 
     pub(super) fn intern_stored_spec(&mut self, pod: &Pod) -> Arc<PodSpec> {
         self.stored.intern(pod)
+    }
+
+    /// The status after a binding. What `change` does must depend only on the second.
+    pub(super) fn scheduled_status(
+        &mut self,
+        before: &Arc<LazyPodStatus>,
+        now: SimTime,
+        change: impl FnOnce(&mut PodStatus),
+    ) -> Arc<LazyPodStatus> {
+        self.last_binding.take_if(|last| last.second != now.as_secs() || last.before != *before);
+        let binding = self.last_binding.get_or_insert_with(|| {
+            let mut after = Arc::clone(before);
+            change(LazyPodStatus::make_mut(&mut after));
+            Binding { second: now.as_secs(), before: Arc::clone(before), after }
+        });
+        Arc::clone(&binding.after)
     }
 
     /// Returns the most recent status if it equals this one.
@@ -38,7 +62,7 @@ impl PodInterner {
 
 /// The spec of the last Pod of each owner.
 #[derive(Clone, Debug, Default)]
-struct SpecsByOwner(BTreeMap<Box<str>, Arc<PodSpec>>);
+struct SpecsByOwner(FastMap<Box<str>, Arc<PodSpec>>);
 
 impl SpecsByOwner {
     /// Returns the spec of the owner's previous Pod if it equals this Pod's.

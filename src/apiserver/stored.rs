@@ -97,12 +97,6 @@ impl Stored {
         }
     }
 
-    /// The object if it has not been read yet, which always holds when the transaction that wrote it failed.
-    #[must_use]
-    pub fn unstamped(&self) -> Option<Object> {
-        self.cell().filter(|cell| !cell.is_stamped()).map(|cell| cell.copy())
-    }
-
     /// The object, whose resourceVersion means nothing.
     pub(crate) fn copy(&self) -> Option<Object> {
         self.cell().map(ObjectCell::copy)

@@ -28,7 +28,7 @@ enum Node {
     Deferred(WriteRecord),
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct WriteRecord {
     manager: Arc<str>,
     subresource: &'static str,
@@ -77,6 +77,16 @@ impl Ownership {
         if may_be_empty && created.managers(sent).is_empty() { Self::default() } else { created }
     }
 
+    /// The ownership of an equal object that the same manager creates at `now`. `self` must be that of a new object.
+    pub(crate) fn created_again(&self, now: SimTime) -> Self {
+        match self.0.as_deref() {
+            Some(Node::Deferred(first)) if first.at.as_secs() != now.as_secs() => {
+                Self(Some(Arc::new(Node::Deferred(WriteRecord { at: now, ..first.clone() }))))
+            }
+            _ => self.clone(),
+        }
+    }
+
     /// Records a client's update of `old`, which was read from `stored`.
     pub(crate) fn after_update(
         &self,
@@ -99,7 +109,9 @@ impl Ownership {
         match &**node {
             // Consecutive writes by one manager are coalesced.
             Node::Deferred(last) if to.is_none() && last.to.is_none() && last.is_by(&writer) => {
-                last.previous.with_record(writer, last.from.clone(), None)
+                // `managedFields` show whole seconds.
+                let is_same = last.at.as_secs() == writer.now.as_secs();
+                if is_same { self.clone() } else { last.previous.with_record(writer, last.from.clone(), None) }
             }
             Node::Deferred(last) if last.depth >= depth_max => {
                 let computed = Self::from_managers(&self.managers(old));

@@ -10,6 +10,8 @@ use super::Strategy;
 const MESSAGE_MAX: usize = 1024;
 
 impl Strategy for Event {
+    const IS_STORED_AS_SENT: bool = true;
+
     fn validate(&self, errors: &mut Errors) {
         let involved = self.involved_object.namespace.as_deref().unwrap_or_default();
         let expected = if involved.is_empty() { "default" } else { involved };

@@ -5,7 +5,7 @@
 use crate::field_errors::Errors;
 use podlab_engine::{SimTime, Stream};
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
-use podlab_model::{Meta, names, time};
+use podlab_model::{Meta, Object, names, time};
 
 use super::Strategy;
 
@@ -17,8 +17,7 @@ const GENERATED_SUFFIX_LENGTH: usize = 5;
 /// Finalizers that need no domain. Source: `metav1.FinalizerOrphanDependents`, `FinalizerDeleteDependents`, `core.FinalizerKubernetes`.
 const STANDARD_FINALIZERS: [&str; 3] = ["kubernetes", "orphan", "foregroundDeletion"];
 
-/// Whether there is anything for [`drop_empty`] to do.
-pub(super) fn has_empty(meta: &ObjectMeta) -> bool {
+fn has_empty(meta: &ObjectMeta) -> bool {
     meta.labels.as_ref().is_some_and(|all| all.is_empty())
         || meta.annotations.as_ref().is_some_and(|all| all.is_empty())
         || meta.finalizers.as_ref().is_some_and(|all| all.is_empty())
@@ -26,7 +25,11 @@ pub(super) fn has_empty(meta: &ObjectMeta) -> bool {
 }
 
 /// Removes empty lists and maps, as `omitempty` does.
-pub(super) fn drop_empty(meta: &mut ObjectMeta) {
+pub(super) fn drop_empty(object: &mut Object) {
+    if !has_empty(object.meta()) {
+        return;
+    }
+    let meta = object.meta_mut();
     meta.labels.take_if(|all| all.is_empty());
     meta.annotations.take_if(|all| all.is_empty());
     meta.finalizers.take_if(|all| all.is_empty());
@@ -45,8 +48,8 @@ pub(crate) fn fill_for_create(meta: &mut ObjectMeta, now: SimTime, random: &mut 
     if meta.name().is_empty()
         && let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty())
     {
-        let base: String = prefix.chars().take(GENERATED_BASE_MAX).collect();
-        meta.name = Some(format!("{base}{}", random.name_suffix(GENERATED_SUFFIX_LENGTH)));
+        let end = prefix.char_indices().nth(GENERATED_BASE_MAX).map_or(prefix.len(), |(at, _)| at);
+        meta.name = Some([&prefix[..end], &random.name_suffix(GENERATED_SUFFIX_LENGTH)].concat());
     }
 }
 
@@ -134,7 +137,7 @@ fn is_trivially_valid(text: &str) -> bool {
 /// Source: `ValidateOwnerReferences`. Its error paths have no list index.
 fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
     const FIELD: &str = "metadata.ownerReferences";
-    let mut first: Option<String> = None;
+    let mut first: Option<&OwnerReference> = None;
     for owner in meta.owners() {
         let required = [
             ("apiVersion", &owner.api_version, "version must not be empty"),
@@ -151,10 +154,10 @@ fn validate_owners(meta: &ObjectMeta, errors: &mut Errors) {
         if owner.controller != Some(true) {
             continue;
         }
-        let this = format!("{}/{}", owner.kind, owner.name);
-        match &first {
-            None => first = Some(this),
+        match first {
+            None => first = Some(owner),
             Some(first) => {
+                let [first, this] = [first, owner].map(|one| format!("{}/{}", one.kind, one.name));
                 let all: Vec<_> = meta.owners().iter().map(owner_json).collect();
                 let rule = "Only one reference can have Controller set to true";
                 let detail = format!("{rule}. Found \"true\" in references for {first} and {this}");

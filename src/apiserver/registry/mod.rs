@@ -125,6 +125,9 @@ pub(super) trait Strategy: Resource {
     /// Whether `validate_update` runs before `validate`, which determines the order of errors.
     const VALIDATES_UPDATE_FIRST: bool = false;
 
+    /// Whether it has neither defaults nor fields that the server sets, so that an update needs no copy of it.
+    const IS_STORED_AS_SENT: bool = false;
+
     /// Returns one message per violated naming rule.
     fn validate_name(name: &str) -> Vec<String> {
         names::dns1123_subdomain(name)
@@ -153,22 +156,26 @@ pub(super) trait Strategy: Resource {
 }
 
 pub(super) fn apply_defaults(object: &mut Object) {
-    metadata::drop_empty(object.meta_mut());
-    each!(object, typed => Strategy::set_defaults(Arc::make_mut(typed)));
+    fn apply<S: Strategy>(typed: &mut Arc<S>) {
+        if !S::IS_STORED_AS_SENT {
+            Arc::make_mut(typed).set_defaults();
+        }
+    }
+    metadata::drop_empty(object);
+    each!(object, typed => apply(typed));
 }
 
 /// Like `apply_defaults`, but skips a spec shared with `old`. A controller's status update carries the stored, already
 /// defaulted spec, and defaulting it would copy the Pod template.
 pub(super) fn apply_defaults_for_update(object: &mut Object, old: &Object) {
-    let shares_spec = match (&*object, old) {
+    if shares_spec(object, old) { metadata::drop_empty(object) } else { apply_defaults(object) }
+}
+
+fn shares_spec(object: &Object, old: &Object) -> bool {
+    match (object, old) {
         (Object::Deployment(one), Object::Deployment(other)) => is_same_arc(&one.spec, &other.spec),
         (Object::ReplicaSet(one), Object::ReplicaSet(other)) => is_same_arc(&one.spec, &other.spec),
         _ => false,
-    };
-    if !shares_spec {
-        apply_defaults(object);
-    } else if metadata::has_empty(object.meta()) {
-        metadata::drop_empty(object.meta_mut());
     }
 }
 
@@ -198,6 +205,9 @@ pub(super) fn prepare_for_create(object: &mut Object, now: SimTime) {
 pub(super) fn prepare_for_update(object: &mut Object, old: &Object) {
     fn prepare<S: Strategy>(typed: &mut Arc<S>, old: &Object) {
         let Some(old) = S::of(old) else { return };
+        if S::IS_STORED_AS_SENT && typed.meta().generation == old.meta().generation {
+            return;
+        }
         let typed = Arc::make_mut(typed);
         typed.prepare_for_update(old);
         let generation = old.meta().generation;
@@ -225,7 +235,9 @@ pub(super) fn keep_only_status(object: &mut Object, old: &Object) {
         to.finalizers.clone_from(&from.finalizers);
         *sent = Arc::new(result);
     }
-    each!(object, typed => keep(typed, old));
+    if !shares_spec(object, old) || object.meta() != old.meta() {
+        each!(object, typed => keep(typed, old));
+    }
 }
 
 /// `old` with the status of `sent`; conditions are merged by type.
@@ -293,6 +305,10 @@ pub(super) fn same_content(one: &Object, other: &Object) -> bool {
     }
     match (one, other) {
         (Object::Pod(one), Object::Pod(other)) => pod::same_content(one, other),
+        // These mostly differ in their last field.
+        (Object::Deployment(one), Object::Deployment(other)) if one.status != other.status => false,
+        (Object::ReplicaSet(one), Object::ReplicaSet(other)) if one.status != other.status => false,
+        (Object::Lease(one), Object::Lease(other)) if one.spec != other.spec => false,
         _ => one == other,
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::admission::webhook::calls::Calls;
 use crate::effect::{Ctx, Effect, Inbound};
-use crate::request::{Body, Payload, Subresource, Verb};
+use crate::request::{Body, Caller, Payload, Subresource, Verb};
 use crate::status::{Reason, Status};
 use crate::stored::Stored;
 use crate::verbs::{self, CurrentEntry, Reply, Step, Write, WriteCtx};
@@ -30,7 +30,7 @@ impl ApiServer {
         match (std::mem::replace(&mut pending.stage, Stage::Recheck), result) {
             (_, Err(error)) => self.reject(&pending, etcd_status(error), ctx),
             (Stage::Store(write), Ok(response)) if response.succeeded => {
-                self.on_write_committed(pending, &write, &response, ctx)
+                self.on_write_committed(pending, *write, &response, ctx)
             }
             (Stage::Store(write), Ok(response)) => self.on_write_conflict(pending, &write, &response, ctx),
             (Stage::ChargeQuota(mut write), Ok(response)) if response.succeeded => {
@@ -141,6 +141,9 @@ impl ApiServer {
         }
         let mut write = write;
         let txn = std::mem::replace(&mut write.txn, Txn::unconditional(Vec::new()));
+        if write.body.is_some() {
+            pending.inbound.request.body = Body::None;
+        }
         pending.stage = Stage::Store(write);
         let request = self.suspend(pending);
         ctx.effects.push(Effect::Propose { request, txn });
@@ -168,7 +171,7 @@ impl ApiServer {
             }
             Err(reason) => {
                 let request = &pending.inbound.request;
-                let status = Status::forbidden(request.kind, &write.object.name, &reason);
+                let status = Status::forbidden(request.kind, write.name(), &reason);
                 self.reject(&pending, Box::new(status), ctx);
             }
         }
@@ -193,7 +196,7 @@ impl ApiServer {
             (pending.random, pending.calls) = (None, Calls::default());
             return self.attempt_write(pending, &None, true, ctx);
         }
-        let mut status = Status::already_exists(request.kind, &write.object.name);
+        let mut status = Status::already_exists(request.kind, write.name());
         if write.has_generated_name {
             status.message.push_str(", the server was not able to generate a unique name for the object");
         }
@@ -206,10 +209,13 @@ impl ApiServer {
     fn on_write_committed(
         &mut self,
         pending: Box<Pending>,
-        write: &Write,
+        write: Write,
         response: &TxnResponse<Stored>,
         ctx: &mut Ctx<'_>,
     ) {
+        if pending.inbound.caller == Caller::NOBODY {
+            return;
+        }
         let managed_fields = pending.inbound.request.options.managed_fields;
         let written = response.responses.iter().find_map(|one| match one {
             OpResponse::Put { written, .. } if written.key == write.key => {
@@ -217,8 +223,8 @@ impl ApiServer {
             }
             _ => None,
         });
-        let payload = match (&write.reply, written) {
-            (Reply::Fixed(payload), _) => (**payload).clone(),
+        let payload = match (write.reply, written) {
+            (Reply::Fixed(payload), _) => *payload,
             (Reply::Scale, Some(object)) => {
                 verbs::scale::from_object(&object).map_or(Payload::Object(object), Payload::Scale)
             }
@@ -258,10 +264,11 @@ fn take_body(pending: &mut Pending, may_call_webhooks: bool) -> Option<Object> {
     Some(object)
 }
 
-/// Undoes `take_body` for a retry, clearing a generated name.
+/// Gives the request its object back for a retry, without a generated name.
 fn restore_body(pending: &mut Pending, write: &Write) {
-    let is_taken = pending.inbound.request.body == Body::None;
-    let Some(mut object) = write.created.as_ref().filter(|_| is_taken).and_then(Stored::unstamped) else { return };
+    let Some(body) = &write.body else { return };
+    let mut object = body.value.copy().expect("a body is an object");
+    object.meta_mut().resource_version = body.revision.map(|revision| revision.to_string());
     if write.has_generated_name && pending.inbound.request.name.is_empty() {
         object.meta_mut().name = None;
     }

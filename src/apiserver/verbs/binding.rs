@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 use crate::admission;
 use crate::request::{Body, Payload};
 use crate::status::{Reason, Status};
-use podlab_model::core::PodCondition;
+use podlab_engine::SimTime;
+use podlab_model::core::{PodCondition, PodStatus};
 use podlab_model::{Kind, Meta, Pod, Resource, time};
 
 use super::eviction::subresource_metadata;
@@ -56,21 +57,15 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
     admission::validate_subresource(admission_objects, Some(&old), &mut ctx.admission_ctx())?;
     let mut bound = Pod::clone(pod);
     bound.set_node_name(Arc::clone(node));
-    // `ClearingNominatedNodeNameAfterBinding`, on since v1.35.
-    bound.status_mut().nominated_node_name = None;
     admission::copy_topology_labels(&mut bound, ctx.store);
-    set_scheduled(&mut bound, ctx);
+    let now = ctx.now;
+    bound.status = ctx.interner.scheduled_status(&pod.status, now, |status| set_scheduled(status, now));
     let text = || format!("to {node}");
-    let key = pod_key(pod);
-    ctx.record_cause("bind", &key, text);
+    ctx.record_cause("bind", &old, Some(entry), text);
     let bound = bound.into();
     let ownership = ctx.ownership_after_untracked_update(entry, &old, &bound);
     let step = update::store(ctx, entry, &old, bound, Change { ownership, ..Change::new("bind") })?;
     Ok(step.with_reply(Reply::Fixed(Box::new(created_status()))))
-}
-
-fn pod_key(pod: &Arc<Pod>) -> podlab_model::ObjectKey {
-    podlab_model::ObjectKey::new(Kind::Pod, pod.metadata.namespace(), pod.metadata.name())
 }
 
 /// The response to a successful binding or eviction: `Success`, 201.
@@ -78,14 +73,16 @@ pub(super) fn created_status() -> Payload {
     Payload::Status(Status::new(201, Reason::Unknown, ""))
 }
 
-fn set_scheduled(pod: &mut Pod, ctx: &WriteCtx<'_>) {
+fn set_scheduled(status: &mut PodStatus, now: SimTime) {
+    // `ClearingNominatedNodeNameAfterBinding`, on since v1.35.
+    status.nominated_node_name = None;
     let condition = PodCondition {
         type_: "PodScheduled".into(),
         status: "True".into(),
-        last_transition_time: Some(time::time(ctx.now)),
+        last_transition_time: Some(time::time(now)),
         ..PodCondition::default()
     };
-    let conditions = pod.status_mut().conditions.get_or_insert_with(|| Vec::with_capacity(1));
+    let conditions = status.conditions.get_or_insert_with(|| Vec::with_capacity(1));
     match conditions.iter_mut().find(|one| one.type_ == condition.type_) {
         Some(existing) => *existing = condition,
         None => conditions.push(condition),

@@ -11,10 +11,10 @@ use crate::request::Payload;
 use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{decode, registry, storage_key};
-use podlab_etcd::{Compare, Condition, KeyRange, Op, Revision, Txn};
+use podlab_etcd::Txn;
 use podlab_model::{Kind, Object};
 
-use super::{Reply, Step, Write, WriteCtx};
+use super::{Reply, Step, TakenBody, Write, WriteCtx};
 
 /// The allocations and quota charges that an admitted object needs.
 struct Reservations {
@@ -31,7 +31,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
         None => decode::object(&ctx.inbound.request, ctx.warnings)?,
     };
     match prepare(&mut object, ctx) {
-        Ok((ownership, reservations)) => build_txn(object, ownership, reservations, ctx),
+        Ok((ownership, reservations)) => build_txn(object, is_owned, ownership, reservations, ctx),
         Err(status) => {
             ctx.owned_body = is_owned.then_some(object);
             Err(status)
@@ -47,7 +47,7 @@ pub(super) fn from_apply(
 ) -> Result<Step, Box<Status>> {
     check_names(&mut object, ctx)?;
     let reservations = admit(&mut object, ctx)?;
-    build_txn(object, ownership, reservations, ctx)
+    build_txn(object, false, ownership, reservations, ctx)
 }
 
 /// Checks names, applies defaults, records field ownership and runs `admit`.
@@ -85,6 +85,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
 
 fn build_txn(
     mut object: Object,
+    is_body: bool,
     ownership: Ownership,
     reservations: Reservations,
     ctx: &mut WriteCtx<'_>,
@@ -98,29 +99,15 @@ fn build_txn(
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
     ctx.converter().convert_for_storage(&mut object)?;
-    let key = object.key();
     let has_generated_name = object.meta().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
-    let cause = ctx.record_cause("create", &key, String::new);
-    let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
-    let lease = if key.kind == Kind::Event { ctx.lease } else { None };
-    let absent = Compare { key: etcd_key.clone(), condition: Condition::ModRevision(Revision::NONE) };
+    let cause = ctx.record_cause("create", &object, None, String::new);
+    let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
+    let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
     let value = Stored::with_ownership(Record::Object(object), cause, ownership);
-    let put = Op::Put { key: etcd_key.clone(), value: value.clone(), lease };
-    let txn = Txn {
-        compare: std::iter::once(absent).chain(allocations.compare()).collect(),
-        success: std::iter::once(put).chain(allocations.ops(&key, cause)).collect(),
-        failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
-    };
-    Ok(Write {
-        txn,
-        key: etcd_key,
-        object: key,
-        has_generated_name,
-        created: Some(value),
-        reply: Reply::Written,
-        charges,
-    }
-    .into())
+    let mut txn = Txn::create(key.clone(), value.clone(), lease);
+    allocations.add_to(&mut txn, &value);
+    let body = is_body.then_some(TakenBody { value, revision: None });
+    Ok(Write { txn, key, has_generated_name, body, reply: Reply::Written, charges }.into())
 }
 
 /// Fills in the name and namespace from the request, and rejects a different namespace or a resourceVersion. Source:

@@ -109,7 +109,7 @@ pub(super) fn remove(ctx: &mut WriteCtx<'_>, entry: &KeyValue<Stored>, object: O
         return payload.into();
     }
     let key = object.key();
-    let cause = ctx.record_cause(verb, &key, String::new);
+    let cause = ctx.record_cause(verb, &object, Some(entry), String::new);
     let etcd_key = storage_key::for_object(key.kind, &key.namespace, &key.name);
     let allocations = match &object {
         Object::Service(service) => AllocationChanges::released_by(service),
@@ -124,8 +124,7 @@ pub(super) fn remove(ctx: &mut WriteCtx<'_>, entry: &KeyValue<Stored>, object: O
         failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
     };
     let reply = Reply::Fixed(Box::new(payload));
-    Write { txn, key: etcd_key, object: key, has_generated_name: false, created: None, reply, charges: Vec::new() }
-        .into()
+    Write { txn, key: etcd_key, has_generated_name: false, body: None, reply, charges: Vec::new() }.into()
 }
 
 /// The deleted object for Pods and a few other kinds; otherwise a `Success` Status.

@@ -21,9 +21,9 @@ pub(super) mod update;
 use std::sync::Arc;
 
 use podlab_engine::{Cause, CauseId, SimTime, Stream, Trace};
-use podlab_etcd::{Key, KeyValue, LeaseId, Store, Txn};
+use podlab_etcd::{Key, KeyValue, LeaseId, Revision, Store, Txn};
+use podlab_model::Object;
 use podlab_model::feature_gates::FeatureGates;
-use podlab_model::{Object, ObjectKey};
 
 use super::admission::AdmissionCtx;
 use super::admission::resource_quota::Charge;
@@ -76,13 +76,26 @@ pub(super) struct Write {
     pub(super) txn: Txn<Stored>,
     /// The key whose value an unsuccessful transaction reads.
     pub(super) key: Key,
-    pub(super) object: ObjectKey,
     pub(super) has_generated_name: bool,
-    /// For a create: the new value, from which a retry recovers the object.
-    pub(super) created: Option<Stored>,
+    pub(super) body: Option<TakenBody>,
     pub(super) reply: Reply,
     /// Quota charges that must commit before the transaction.
     pub(super) charges: Vec<Charge>,
+}
+
+/// The object of a request that is stored without a copy. The request gives it up, and gets it back for a retry.
+#[derive(Clone, Debug)]
+pub(super) struct TakenBody {
+    pub(super) value: Stored,
+    /// The resourceVersion with which it was sent.
+    pub(super) revision: Option<Revision>,
+}
+
+impl Write {
+    /// The name of the object.
+    pub(super) fn name(&self) -> &str {
+        self.key.rsplit_once('/').expect("the key of an object is a path").1
+    }
 }
 
 /// The response to send when a transaction commits.
@@ -124,11 +137,12 @@ impl WriteCtx<'_> {
         Ok(Some(Arc::new(KeyValue { value, ..KeyValue::clone(entry) })))
     }
 
-    /// Records the write in the causal trace; retries reuse the same cause.
+    /// Records the write in the causal trace; retries reuse the same cause. `entry` is what the write replaces.
     pub(super) fn record_cause(
         &mut self,
         verb: &'static str,
-        object: &ObjectKey,
+        object: &Object,
+        entry: Option<&KeyValue<Stored>>,
         text: impl FnOnce() -> String,
     ) -> CauseId {
         if let Some(cause) = *self.cause {
@@ -138,7 +152,11 @@ impl WriteCtx<'_> {
         let cause = if self.trace.is_recording() {
             // Most texts are empty, and the default needs no allocation.
             let text = Some(text()).filter(|text| !text.is_empty()).map(Arc::from).unwrap_or_default();
-            let (actor, object) = (Arc::clone(&self.inbound.actor), object.path().into());
+            // The trace is never shortened, and most of a long one is the renewals of the same leases.
+            let path = object.key().path();
+            let known = entry.and_then(|entry| self.trace.get(entry.value.cause())).map(|cause| &cause.object);
+            let object = known.filter(|known| ***known == *path).map_or_else(|| path.as_str().into(), Arc::clone);
+            let actor = Arc::clone(&self.inbound.actor);
             self.trace.record(Cause { parent, at: self.now, actor, verb, object, text })
         } else {
             parent

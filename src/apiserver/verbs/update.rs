@@ -10,10 +10,10 @@ use crate::request::{Body, Payload, Request, Subresource, Verb};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{decode, registry, storage_key};
-use podlab_etcd::{Compare, Condition, KeyRange, KeyValue, Op, Txn};
+use podlab_etcd::{KeyValue, Txn};
 use podlab_model::{Kind, Meta, Object};
 
-use super::{CurrentEntry, Reply, Step, Write, WriteCtx, delete, object_of};
+use super::{CurrentEntry, Reply, Step, TakenBody, Write, WriteCtx, delete, object_of};
 
 /// Replaces an object, its status, or the finalizers of a namespace.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<Step, Box<Status>> {
@@ -195,33 +195,15 @@ pub(super) fn store(
     }
     ctx.converter().convert_for_storage(&mut object)?;
     ownership.deduplicate(&object);
-    let key = object.key();
-    let cause = ctx.record_cause(verb, &key, || super::summary::describe_change(old, &object));
+    let cause = ctx.record_cause(verb, &object, Some(entry), || super::summary::describe_change(old, &object));
     let etcd_key = Arc::clone(&entry.key);
-    let lease = if key.kind == Kind::Event { ctx.lease } else { None };
-    let unchanged = Compare { key: etcd_key.clone(), condition: Condition::ModRevision(entry.mod_revision) };
-    // The resourceVersion is set when the value is read.
-    object.meta_mut().resource_version = None;
-    let put = Op::Put {
-        key: etcd_key.clone(),
-        value: Stored::with_ownership(Record::Object(object), cause, ownership),
-        lease,
-    };
-    let txn = Txn {
-        compare: std::iter::once(unchanged).chain(allocations.compare()).collect(),
-        success: std::iter::once(put).chain(allocations.ops(&key, cause)).collect(),
-        failure: vec![Op::Range { range: KeyRange::Key(etcd_key.clone()), limit: None }],
-    };
-    Ok(Write {
-        txn,
-        key: etcd_key,
-        object: key,
-        has_generated_name: false,
-        created: None,
-        reply: Reply::Written,
-        charges,
-    }
-    .into())
+    let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
+    let is_body = matches!(&ctx.inbound.request.body, Body::Object(sent) if sent.same(&object));
+    let value = Stored::with_ownership(Record::Object(object), cause, ownership);
+    let mut txn = Txn::update(etcd_key.clone(), entry.mod_revision, value.clone(), lease);
+    allocations.add_to(&mut txn, &value);
+    let body = is_body.then_some(TakenBody { value, revision: Some(entry.mod_revision) });
+    Ok(Write { txn, key: etcd_key, has_generated_name: false, body, reply: Reply::Written, charges }.into())
 }
 
 /// The object's name and namespace must match the request's.
@@ -292,7 +274,14 @@ fn uid_precondition(object: &Object, old: &Object) -> Box<Status> {
 
 /// Copies the server-set metadata from `old`. Source: `rest.BeforeUpdate`.
 fn copy_system_fields(object: &mut Object, old: &Object) {
-    let from = old.meta();
+    let (from, meta) = (old.meta(), object.meta());
+    let has_them = (&meta.creation_timestamp, &meta.uid, &meta.resource_version, meta.generation)
+        == (&from.creation_timestamp, &from.uid, &from.resource_version, from.generation)
+        && (&meta.deletion_timestamp, meta.deletion_grace_period_seconds)
+            == (&from.deletion_timestamp, from.deletion_grace_period_seconds);
+    if has_them && meta.managed_fields.is_none() && meta.self_link.is_none() {
+        return;
+    }
     let meta = object.meta_mut();
     meta.creation_timestamp.clone_from(&from.creation_timestamp);
     meta.uid.clone_from(&from.uid);
