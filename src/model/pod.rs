@@ -135,6 +135,11 @@ impl Pod {
         self.own.node = Some(node.into());
     }
 
+    /// The real name of the token volume of a spec from which it has been [extracted](Self::extract_token_volume).
+    pub fn set_token_volume(&mut self, name: impl Into<Arc<str>>) {
+        self.own.token_volume = Some(name.into());
+    }
+
     /// Copy-on-write access to the status.
     pub fn status_mut(&mut self) -> &mut PodStatus {
         LazyPodStatus::make_mut(&mut self.status)

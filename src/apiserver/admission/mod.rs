@@ -5,6 +5,7 @@
 //! CertificateSubjectRestriction.
 
 mod attributes;
+pub(super) mod cache;
 mod certificate_approval;
 mod default_ingress_class;
 mod default_storage_class;
@@ -59,6 +60,7 @@ pub(super) struct AdmissionCtx<'a> {
     pub(super) authorizer: &'a Authorizer,
     /// The webhook calls made so far for this request.
     pub(super) calls: &'a mut Calls,
+    pub(super) cache: Option<&'a mut cache::AdmissionCache>,
 }
 
 /// Runs mutating admission for a create, or (with `old`) an update.

@@ -2,6 +2,8 @@
 //!
 //! Source: `apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go`.
 
+use std::sync::Arc;
+
 use crate::request::{Request, Subresource};
 use crate::status::{FieldCause, Status};
 use podlab_model::core::Namespace;
@@ -17,13 +19,20 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
     if request.namespace.is_empty() || request.kind == Kind::Namespace {
         return Ok(());
     }
+    if ctx.cache.as_ref().is_some_and(|cache| cache.active_namespaces.contains(&request.namespace)) {
+        return Ok(());
+    }
     let Some(namespace) = lookup::<Namespace>(ctx.store, "", &request.namespace) else {
         return Err(Box::new(Status::not_found(Kind::Namespace, &request.namespace)));
     };
     let phase = namespace.status.as_ref().and_then(|status| status.phase.as_deref());
     let is_new = is_create(request) && request.subresource == Subresource::None;
-    if is_new && (namespace.metadata.is_terminating() || phase == Some("Terminating")) {
+    let is_terminating = namespace.metadata.is_terminating() || phase == Some("Terminating");
+    if is_new && is_terminating {
         return Err(Box::new(terminating_error(object, request)));
+    }
+    if let Some(cache) = ctx.cache.as_mut().filter(|_| !is_terminating) {
+        cache.active_namespaces.insert(Arc::clone(&request.namespace));
     }
     Ok(())
 }

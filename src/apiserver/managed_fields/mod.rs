@@ -24,3 +24,4 @@ pub(super) use apply::{ApplyRequest, apply};
 pub(super) use manager::{Managers, SubmittedManagers};
 pub use ownership::Ownership;
 pub(super) use ownership::{Submitted, Writer};
+pub(crate) use snapshot::same_meta;

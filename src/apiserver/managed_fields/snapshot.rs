@@ -69,7 +69,7 @@ impl Snapshot {
 }
 
 /// Whether the client-writable metadata is equal.
-pub(super) fn same_meta(one: &ObjectMeta, other: &ObjectMeta) -> bool {
+pub(crate) fn same_meta(one: &ObjectMeta, other: &ObjectMeta) -> bool {
     one.labels == other.labels
         && one.annotations == other.annotations
         && one.owner_references == other.owner_references

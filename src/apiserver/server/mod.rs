@@ -23,6 +23,7 @@ use podlab_etcd::{AdminResponse, EtcdError, Event, RequestId, Revision};
 use podlab_model::feature_gates::FeatureGates;
 
 use super::admission;
+use super::admission::cache::{self, AdmissionCache};
 use super::aggregation;
 use super::authentication::Tokens;
 use super::authorization::{self, Authorizer};
@@ -70,6 +71,7 @@ pub struct ApiServer {
     event_lease: Option<EventLease>,
     /// The store's revision at the compactor's last tick.
     next_compaction_revision: Option<Revision>,
+    admission_cache: AdmissionCache,
     interner: PodInterner,
     pack_queue: PackQueue,
     gates: FeatureGates,
@@ -100,6 +102,7 @@ impl ApiServer {
             timers: BTreeSet::new(),
             event_lease: None,
             next_compaction_revision: None,
+            admission_cache: AdmissionCache::default(),
             interner: PodInterner::default(),
             pack_queue: PackQueue::default(),
             gates: FeatureGates::default(),
@@ -170,6 +173,7 @@ impl ApiServer {
         self.applied = ctx.store.revision();
         self.authorizer.reset(ctx.store);
         self.dynamic_admission_cache = None;
+        self.admission_cache = AdmissionCache::default();
         self.flow_control = FlowControl::new(self.options().limits);
         self.start_timers(ctx);
     }
@@ -248,11 +252,14 @@ impl ApiServer {
         }
         self.applied = revision;
         self.authorizer.on_applied(events);
-        if events.iter().any(|event| flow_control::is_configuration_key(&event.key)) {
-            self.flow_control.invalidate();
-        }
-        if events.iter().any(|event| admission::is_webhook_or_policy_key(&event.key)) {
-            self.dynamic_admission_cache = None;
+        for event in events.iter().filter(|event| !cache::is_frequent_key(&event.key)) {
+            self.admission_cache = AdmissionCache::default();
+            if flow_control::is_configuration_key(&event.key) {
+                self.flow_control.invalidate();
+            }
+            if admission::is_webhook_or_policy_key(&event.key) {
+                self.dynamic_admission_cache = None;
+            }
         }
         self.watches.fan_out(events, ctx.effects);
         self.pack_queue.on_applied(events, ctx.store, ctx.now);
@@ -264,6 +271,7 @@ impl ApiServer {
     pub fn on_snapshot(&mut self, ctx: &mut Ctx<'_>) {
         self.watches.close_all(ctx.effects);
         self.dynamic_admission_cache = None;
+        self.admission_cache = AdmissionCache::default();
         self.authorizer.reset(ctx.store);
         self.applied = ctx.store.revision();
         self.flow_control.invalidate();

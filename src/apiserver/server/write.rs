@@ -99,6 +99,9 @@ impl ApiServer {
             authorizer: &self.authorizer,
             has_dynamic_admission,
             calls: &mut pending.calls,
+            // The store is ahead of the cache while the server learns of several changes in a row.
+            admission_cache: (!has_dynamic_admission && self.applied == ctx.store.revision())
+                .then_some(&mut self.admission_cache),
         };
         let step = run_verb(&mut work, current);
         if let Some(object) = work.owned_body.take() {

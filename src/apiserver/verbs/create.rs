@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use crate::admission;
+use crate::admission::cache::{AdmissionCache, AdmittedPod};
 use crate::admission::resource_quota::{self, Charge};
 use crate::allocation::{self, AllocationChanges};
 use crate::managed_fields::Ownership;
@@ -17,6 +18,7 @@ use podlab_model::{Kind, Object};
 use super::{Reply, Step, TakenBody, Write, WriteCtx};
 
 /// The allocations and quota charges that an admitted object needs.
+#[derive(Default)]
 struct Reservations {
     allocations: AllocationChanges,
     charges: Vec<Charge>,
@@ -53,9 +55,27 @@ pub(super) fn from_apply(
 /// Checks names, applies defaults, records field ownership and runs `admit`.
 fn prepare(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<(Ownership, Reservations), Box<Status>> {
     check_names(object, ctx)?;
+    let request = &ctx.inbound.request;
+    let mut submitted = None;
+    if let (Object::Pod(pod), Some(cache)) = (&mut *object, &mut ctx.admission_cache)
+        && AdmissionCache::may_repeat(pod, request)
+    {
+        if let Some(ownership) = cache.admit_again(pod, request, ctx.now, ctx.random) {
+            return Ok((ownership, Reservations::default()));
+        }
+        submitted = Some(Arc::clone(pod));
+    }
     registry::apply_defaults(object);
     let ownership = ctx.ownership_after_create(object);
-    Ok((ownership, admit(object, ctx)?))
+    let reservations = admit(object, ctx)?;
+    if let (Some(submitted), Object::Pod(pod), Some(cache)) = (submitted, object, &mut ctx.admission_cache)
+        && reservations.charges.is_empty()
+        && ctx.warnings.is_empty()
+    {
+        let (user, admitted) = (Arc::clone(&request.user), Arc::clone(pod));
+        cache.insert(AdmittedPod { user, submitted, admitted, ownership: ownership.clone() });
+    }
+    Ok((ownership, reservations))
 }
 
 /// Runs admission, validation, allocation and the quota check.

@@ -26,6 +26,7 @@ use podlab_model::Object;
 use podlab_model::feature_gates::FeatureGates;
 
 use super::admission::AdmissionCtx;
+use super::admission::cache::AdmissionCache;
 use super::admission::resource_quota::Charge;
 use super::admission::webhook::calls::Calls;
 use super::authorization::Authorizer;
@@ -61,6 +62,8 @@ pub(super) struct WriteCtx<'a> {
     pub(super) has_dynamic_admission: bool,
     /// The webhook calls made so far for this request.
     pub(super) calls: &'a mut Calls,
+    /// `None` while it must not be used.
+    pub(super) admission_cache: Option<&'a mut AdmissionCache>,
 }
 
 /// The result of a write attempt.
@@ -119,6 +122,7 @@ impl WriteCtx<'_> {
             has_dynamic_admission: self.has_dynamic_admission,
             authorizer: self.authorizer,
             calls: self.calls,
+            cache: self.admission_cache.as_deref_mut(),
         }
     }
 

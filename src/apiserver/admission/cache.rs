@@ -1,0 +1,92 @@
+//! What admission has decided before and would decide again. The server clears it when an object changes that a built-in
+//! plug-in may read, and does not use it while there are webhooks or policies.
+
+use std::sync::Arc;
+
+use podlab_engine::{FastMap, FastSet, SimTime, Stream};
+use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH};
+use podlab_model::{Kind, Meta, Pod};
+
+use crate::managed_fields::{Ownership, same_meta};
+use crate::request::{Request, User};
+use crate::{registry, storage_key};
+
+/// More than the owners that create Pods at the same time.
+const TEMPLATES_MAX: usize = 64;
+
+/// Most writes are of these kinds. Admission reads none of them for a Pod without a node.
+const UNREAD_KINDS: [Kind; 6] = [Kind::Pod, Kind::Event, Kind::Lease, Kind::ReplicaSet, Kind::Deployment, Kind::Node];
+
+/// Whether a change of this key leaves admission, flow control and the RBAC rules as they are.
+pub(crate) fn is_frequent_key(key: &str) -> bool {
+    UNREAD_KINDS.iter().any(|kind| key.starts_with(storage_key::prefix(*kind)))
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct AdmissionCache {
+    /// They exist and are not terminating.
+    pub(super) active_namespaces: FastSet<Arc<str>>,
+    /// By `generateName`.
+    templates: FastMap<String, AdmittedPod>,
+}
+
+/// A Pod of a controller, before and after a creation without warnings or quota charges.
+#[derive(Clone, Debug)]
+pub(crate) struct AdmittedPod {
+    pub(crate) user: Arc<User>,
+    pub(crate) submitted: Arc<Pod>,
+    pub(crate) admitted: Arc<Pod>,
+    pub(crate) ownership: Ownership,
+}
+
+impl AdmissionCache {
+    /// Whether other Pods may be submitted exactly like this one. A controller sends its Pods with one shared spec.
+    pub(crate) fn may_repeat(pod: &Pod, request: &Request) -> bool {
+        pod.metadata.generate_name.is_some()
+            && pod.metadata.name.is_none()
+            && pod.metadata.managed_fields.is_none()
+            && pod.node().is_none()
+            && request.options.field_manager.is_none()
+            && Arc::strong_count(&pod.spec) > 1
+    }
+
+    /// Keeps a creation if [`Self::admit_again`] can repeat it.
+    pub(crate) fn insert(&mut self, pod: AdmittedPod) {
+        let (before, after) = (&pod.submitted, &pod.admitted);
+        let has_new_token =
+            before.per_pod_spec().token_volume().is_none() && after.per_pod_spec().token_volume().is_some();
+        // The condition of a gated Pod has a time.
+        if !has_new_token || after.status.conditions.is_some() || !same_meta(&before.metadata, &after.metadata) {
+            return;
+        }
+        if self.templates.len() >= TEMPLATES_MAX {
+            self.templates.clear();
+        }
+        self.templates.insert(before.metadata.generate_name.clone().unwrap_or_default(), pod);
+    }
+
+    /// If an equal Pod has been admitted, makes the same of this one, with the same draws from `random`.
+    pub(crate) fn admit_again(
+        &mut self,
+        pod: &mut Arc<Pod>,
+        request: &Request,
+        now: SimTime,
+        random: &mut Stream,
+    ) -> Option<Ownership> {
+        let known = self.templates.get_mut(pod.metadata.generate_name.as_deref()?)?;
+        let is_equal = Arc::ptr_eq(&known.user, &request.user) && Arc::ptr_eq(&known.submitted.spec, &pod.spec);
+        if !is_equal
+            || *request.namespace != *known.admitted.metadata.namespace()
+            || !registry::pod::same_content(&known.submitted, pod)
+        {
+            return None;
+        }
+        let pod = Arc::make_mut(pod);
+        (pod.spec, pod.status) = (Arc::clone(&known.admitted.spec), Arc::clone(&known.admitted.status));
+        pod.set_token_volume([TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat());
+        registry::fill_for_create(&mut pod.metadata, now, random);
+        pod.metadata.generation = known.admitted.metadata.generation;
+        known.ownership = known.ownership.created_again(now);
+        Some(known.ownership.clone())
+    }
+}
