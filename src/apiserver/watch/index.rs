@@ -1,19 +1,21 @@
 //! An index of the watches of one kind by namespace, object name and node.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::selection::Selection;
+use podlab_engine::FastMap;
 use podlab_model::{Object, Pod, Resource};
 
 use super::{Change, WatchId};
 
-type Buckets = BTreeMap<Arc<str>, BTreeSet<WatchId>>;
+/// In the order in which the watches were opened.
+type Bucket = Vec<WatchId>;
+type Buckets = FastMap<Arc<str>, Bucket>;
 
 /// Each watch is in one bucket, chosen by its most selective constraint.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Index {
-    cluster_wide: BTreeSet<WatchId>,
+    cluster_wide: Bucket,
     by_namespace: Buckets,
     by_name: Buckets,
     by_node: Buckets,
@@ -22,20 +24,19 @@ pub(super) struct Index {
 impl Index {
     pub(super) fn add(&mut self, id: WatchId, selection: &Selection) {
         match self.buckets(selection) {
-            Some((buckets, key)) => buckets.entry(key.into()).or_default().insert(id),
-            None => self.cluster_wide.insert(id),
-        };
+            Some((buckets, key)) => buckets.entry(key.into()).or_default().push(id),
+            None => self.cluster_wide.push(id),
+        }
     }
 
     pub(super) fn remove(&mut self, id: WatchId, selection: &Selection) {
         let Some((buckets, key)) = self.buckets(selection) else {
-            self.cluster_wide.remove(&id);
-            return;
+            return remove_from(&mut self.cluster_wide, id);
         };
         let bucket = buckets.get_mut(key).expect("an open watch is in its bucket");
-        bucket.remove(&id);
+        remove_from(bucket, id);
         if bucket.is_empty() {
-            buckets.remove(key);
+            buckets.swap_remove(key);
         }
     }
 
@@ -73,6 +74,10 @@ impl Index {
             Some((&mut self.by_namespace, selection.namespace()))
         }
     }
+}
+
+fn remove_from(bucket: &mut Bucket, id: WatchId) {
+    bucket.remove(bucket.binary_search(&id).expect("an open watch is in its bucket"));
 }
 
 /// The node of a Pod; empty for everything else.

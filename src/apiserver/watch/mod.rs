@@ -11,7 +11,7 @@ mod index;
 
 use std::collections::BTreeMap;
 
-use podlab_engine::{CauseId, SimTime};
+use podlab_engine::{CauseId, FastMap, SimTime};
 use podlab_etcd::{Event, KeyRange, Revision, Store};
 use podlab_model::custom_kind::kinds_of;
 use podlab_model::{Kind, Object};
@@ -49,7 +49,7 @@ struct Watch {
 /// The open watches of one server.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Watches {
-    watches: BTreeMap<WatchId, Watch>,
+    watches: FastMap<WatchId, Watch>,
     by_call_id: BTreeMap<(Caller, CallId), WatchId>,
     index: BTreeMap<Kind, Index>,
     backlogs: BTreeMap<WatchId, Backlog>,
@@ -138,6 +138,7 @@ impl Watches {
 
     /// Closes all watches and notifies the callers.
     pub(super) fn close_all(&mut self, effects: &mut Vec<Effect>) {
+        self.watches.sort_unstable_keys();
         for watch in self.watches.values() {
             effects.push(Effect::WatchClosed { caller: watch.caller, call_id: watch.call_id, status: None });
         }
@@ -146,7 +147,9 @@ impl Watches {
 
     /// Closes the watches that have timed out.
     pub(super) fn expire(&mut self, now: SimTime, effects: &mut Vec<Effect>) {
-        let expired: Vec<_> = self.watches.iter().filter(|(_, watch)| watch.until <= now).map(|(id, _)| *id).collect();
+        let mut expired: Vec<_> =
+            self.watches.iter().filter(|(_, watch)| watch.until <= now).map(|(id, _)| *id).collect();
+        expired.sort_unstable();
         for id in expired {
             let Some(watch) = self.watches.get(&id) else { continue };
             let (caller, call_id) = (watch.caller, watch.call_id);
@@ -158,6 +161,7 @@ impl Watches {
     /// Sends a bookmark to each watch that requested them and is behind `revision`.
     pub(super) fn send_bookmarks(&mut self, revision: Revision, effects: &mut Vec<Effect>) {
         let mut empty = BTreeMap::new();
+        self.watches.sort_unstable_keys();
         let caught_up = self.watches.iter_mut().filter(|(id, _)| !self.backlogs.contains_key(id));
         for watch in caught_up.map(|(_, watch)| watch).filter(|watch| watch.bookmarks && watch.seen < revision) {
             watch.seen = revision;
@@ -197,7 +201,7 @@ impl Watches {
 
     fn remove(&mut self, id: WatchId) {
         self.backlogs.remove(&id);
-        if let Some(watch) = self.watches.remove(&id)
+        if let Some(watch) = self.watches.swap_remove(&id)
             && let Some(index) = self.index.get_mut(&watch.selection.kind())
         {
             index.remove(id, &watch.selection);

@@ -2,11 +2,11 @@
 //!
 //! Source: `plugin/pkg/auth/authorizer/node/graph.go`, which stores every edge; here a Pod's references are computed on demand.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::storage_key;
 use crate::stored::Stored;
+use podlab_engine::FastMap;
 use podlab_etcd::{Event, Key, KeyValue, Store};
 use podlab_model::core::PersistentVolumeClaim;
 use podlab_model::{Kind, Meta, Pod};
@@ -16,7 +16,8 @@ use super::references;
 /// The Pods of each node.
 #[derive(Clone, Debug, Default)]
 pub(in crate::authorization) struct Graph {
-    pods: BTreeMap<Arc<str>, Arc<BTreeSet<Key>>>,
+    /// Unsorted, since a binding is far more frequent than a list.
+    pods: FastMap<Arc<str>, Arc<Vec<Key>>>,
 }
 
 impl Graph {
@@ -34,9 +35,9 @@ impl Graph {
             return;
         }
         if let Some(pods) = self.pods.get_mut(&before) {
-            Arc::make_mut(pods).remove(&event.key);
+            Arc::make_mut(pods).retain(|key| *key != event.key);
             if pods.is_empty() {
-                self.pods.remove(&before);
+                self.pods.swap_remove(&before);
             }
         }
         self.add(&after, &event.key);
@@ -47,13 +48,17 @@ impl Graph {
             return;
         }
         match self.pods.get_mut(node) {
-            Some(pods) => drop(Arc::make_mut(pods).insert(Arc::clone(key))),
-            None => drop(self.pods.insert(node.into(), Arc::new(BTreeSet::from([Arc::clone(key)])))),
+            Some(pods) => Arc::make_mut(pods).push(Arc::clone(key)),
+            None => drop(self.pods.insert(node.into(), Arc::new(vec![Arc::clone(key)]))),
         }
     }
 
     pub(in crate::authorization) fn pod_keys<'a>(&'a self, node: &str) -> impl Iterator<Item = &'a Key> + use<'a> {
-        self.pods.get(node).into_iter().flat_map(|keys| keys.iter())
+        let mut keys: Vec<_> = self.pods.get(node).into_iter().flat_map(|keys| keys.iter()).collect();
+        keys.sort_unstable();
+        // A server that starts reads the store, and may then be told of changes that it already has.
+        keys.dedup();
+        keys.into_iter()
     }
 
     /// Whether a Pod on `node` is this object, refers to it, or refers to the claim of this volume.
