@@ -1,6 +1,6 @@
 //! The control plane: its nodes, the load balancer in front of the API servers, and the open requests.
 //!
-//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `etcd_link`, `etcdctl`, `etcd_membership`, `etcd_data`,
+//! Reading order: `node`, `bootstrap`, `balancer`, `transport`, `open_requests`, `etcd_link`, `etcdctl`, `etcd_membership`, `etcd_data`,
 //! `static_pods`, `processes`, `problem`, `webhooks`, `discovery`, `https`.
 
 pub(crate) mod balancer;
@@ -13,6 +13,7 @@ pub(crate) mod etcdctl;
 pub(crate) mod https;
 pub(crate) mod node;
 mod non_resource;
+pub(crate) mod open_requests;
 pub(crate) mod problem;
 pub(crate) mod processes;
 pub(crate) mod server_options;
@@ -20,22 +21,20 @@ pub(crate) mod static_pods;
 pub(crate) mod transport;
 pub(crate) mod webhooks;
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::ops::{Index, IndexMut};
 
-use podlab_apiserver::{CallId, Stored};
+use podlab_apiserver::Stored;
 use podlab_etcd::Member;
 use podlab_model::version::Version;
 use podlab_monitoring::ApiServices;
 
-use crate::actor::ActorId;
 use crate::control_plane::balancer::Balancer;
 use crate::control_plane::bootstrap::Bootstrap;
 use crate::control_plane::etcd_link::EffectBuffers;
 use crate::control_plane::etcdctl::EtcdctlRequests;
 use crate::control_plane::node::ControlPlaneNode;
-use crate::control_plane::transport::OpenRequest;
+use crate::control_plane::open_requests::OpenRequests;
 use crate::index::{ControlPlaneIndex, EtcdIndex, IndexVec};
 use crate::networking::plugins;
 use crate::nodes::hardware::control_plane_address;
@@ -47,8 +46,7 @@ pub(crate) struct ControlPlane {
     pub(crate) balancer: Balancer,
     pub(crate) bootstrap: Bootstrap,
     pub(crate) api_services: ApiServices,
-    /// Includes watches and streams.
-    pub(crate) open_requests: BTreeMap<(ActorId, CallId), OpenRequest>,
+    pub(crate) open_requests: OpenRequests,
     pub(crate) https_clients: https::HttpsClients,
     /// `kubernetesVersion` of kubeadm's `ClusterConfiguration`.
     pub(crate) version: Version,
@@ -74,7 +72,7 @@ impl ControlPlane {
                     .collect(),
             ),
             api_services: ApiServices::default(),
-            open_requests: BTreeMap::new(),
+            open_requests: OpenRequests::default(),
             https_clients: https::HttpsClients::default(),
             version: spec.release(None),
             etcd_peers: etcd_membership::Peers::new(spec.control_planes),

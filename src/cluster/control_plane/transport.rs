@@ -8,6 +8,7 @@ use podlab_model::metrics;
 use crate::actor::{ActorId, Role};
 use crate::control_plane::ControlPlane;
 use crate::control_plane::balancer::CHECK_PERIOD;
+use crate::control_plane::open_requests::OpenRequest;
 use crate::index::{ControlPlaneIndex, IndexVec};
 use crate::signal::Signal;
 use crate::state::Cluster;
@@ -27,15 +28,6 @@ const RESTART_MAX: SimDuration = SimDuration::from_secs(300);
 /// Uptime after which the back-off resets. Source: the kubelet resets its back-off after 10 minutes.
 const RESTART_RESET: SimDuration = SimDuration::from_secs(600);
 
-#[derive(Clone, Debug)]
-pub(crate) struct OpenRequest {
-    pub(crate) server: ControlPlaneIndex,
-    pub(crate) is_watch: bool,
-    pub(crate) cause: CauseId,
-    /// Stored only for requests that are proxied to a kubelet or an aggregated API.
-    pub(crate) request: Option<Box<Request>>,
-}
-
 impl ControlPlane {
     fn track_request(
         &mut self,
@@ -48,7 +40,7 @@ impl ControlPlane {
         let is_proxied = request.subresource.is_stream() || metrics::is_metrics(request.kind);
         let stored = is_proxied.then(|| Box::new(request.clone()));
         let open = OpenRequest { server, is_watch: request.verb == Verb::Watch, cause, request: stored };
-        self.open_requests.insert((id, call_id), open);
+        self.open_requests.insert(id, call_id, open);
     }
 
     fn unreachable_text(&self, agent: &str, server: Option<ControlPlaneIndex>) -> String {
@@ -68,8 +60,8 @@ impl Cluster {
     pub(crate) fn apply_effects(&mut self, id: ActorId) {
         for (cause, effect) in self.actors[id].effects.take() {
             match effect {
-                Effect::Request(call_id, request) => self.send_request(id, cause, call_id, *request),
-                Effect::Tell(request) => self.send_one_way(id, cause, *request),
+                Effect::Request(call_id, request) => self.send_request(id, cause, call_id, request),
+                Effect::Tell(request) => self.send_one_way(id, cause, request),
                 Effect::Cancel(call_id) => self.send_cancel(id, call_id),
                 Effect::Timer(delay, timer) => self.deliver(id, cause, Incoming::Timer(timer), delay),
                 Effect::Exit(message) => return self.on_exit(id, cause, &message),
@@ -92,12 +84,11 @@ impl Cluster {
         call_id
     }
 
-    fn send_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, request: Request) {
-        let actor = &self.actors[id];
-        let host = actor.identity.host.clone();
-        let (name, agent) = (actor.identity.actor.clone(), actor.identity.agent.clone());
+    fn send_request(&mut self, id: ActorId, cause: CauseId, call_id: CallId, request: Box<Request>) {
+        let host = self.actors[id].identity.host.clone();
         let Some(server) = self.server_for(id) else {
-            let status = Status::no_connection(self.control_plane.unreachable_text(&agent, None));
+            let status =
+                Status::no_connection(self.control_plane.unreachable_text(&self.actors[id].identity.agent, None));
             return self.fail_request(id, cause, call_id, status, self.latency(&host, "") * 2);
         };
         let server_host = self.control_plane[server].name.clone();
@@ -109,7 +100,9 @@ impl Cluster {
         }
         if !self.control_plane[server].is_server_running() {
             self.actors[id].server = None;
-            let status = Status::no_connection(self.control_plane.unreachable_text(&agent, Some(server)));
+            let status = Status::no_connection(
+                self.control_plane.unreachable_text(&self.actors[id].identity.agent, Some(server)),
+            );
             return self.fail_request(id, cause, call_id, status, self.latency(&host, &server_host) * 2);
         }
         if let Some(status) = self.reject_certificates(id, server) {
@@ -118,12 +111,18 @@ impl Cluster {
         self.control_plane.track_request(id, cause, call_id, server, &request);
         let read_latency =
             if matches!(request.verb, Verb::Get | Verb::List) { READ_LATENCY } else { SimDuration::ZERO };
-        let inbound = Inbound { caller: id.caller(), ticket: call_id, actor: name, cause, request };
-        self.dispatch(server, inbound, self.latency(&host, &server_host) + read_latency);
+        let inbound = Inbound {
+            caller: id.caller(),
+            ticket: call_id,
+            actor: self.actors[id].identity.actor.clone(),
+            cause,
+            request: *request,
+        };
+        self.dispatch(server, Box::new(inbound), self.latency(&host, &server_host) + read_latency);
     }
 
     /// Sends a fire-and-forget request, which is lost if it cannot be delivered.
-    fn send_one_way(&mut self, id: ActorId, cause: CauseId, request: Request) {
+    fn send_one_way(&mut self, id: ActorId, cause: CauseId, request: Box<Request>) {
         let Some(server) = self.server_for(id) else { return };
         let identity = &self.actors[id].identity;
         let (host, server_host) = (&identity.host, &self.control_plane[server].name);
@@ -135,16 +134,21 @@ impl Cluster {
             return;
         }
         let delay = self.latency(host, server_host);
-        let inbound =
-            Inbound { caller: Caller::NOBODY, ticket: CallId(0), actor: identity.actor.clone(), cause, request };
+        let inbound = Inbound {
+            caller: Caller::NOBODY,
+            ticket: CallId(0),
+            actor: identity.actor.clone(),
+            cause,
+            request: *request,
+        };
         if self.reject_certificates(id, server).is_none() {
-            self.dispatch(server, inbound, delay);
+            self.dispatch(server, Box::new(inbound), delay);
         }
     }
 
-    fn dispatch(&mut self, server: ControlPlaneIndex, inbound: Inbound, delay: SimDuration) {
+    fn dispatch(&mut self, server: ControlPlaneIndex, inbound: Box<Inbound>, delay: SimDuration) {
         let incarnation = self.control_plane[server].server_incarnation;
-        self.schedule_after(delay, Signal::Request { server, incarnation, inbound: Box::new(inbound) });
+        self.schedule_after(delay, Signal::Request { server, incarnation, inbound });
     }
 
     /// The API server that an actor uses: the local one for the scheduler and controller manager, else the load balancer's
@@ -172,7 +176,7 @@ impl Cluster {
     }
 
     pub(crate) fn send_cancel(&mut self, id: ActorId, call_id: CallId) {
-        if let Some(open) = self.control_plane.open_requests.remove(&(id, call_id)) {
+        if let Some(open) = self.control_plane.open_requests.remove(id, call_id) {
             let server = open.server;
             let delay = self.latency(&self.actors[id].identity.host, &self.control_plane[server].name);
             self.schedule_after(delay, Signal::Cancel { server, actor: id, call_id });
@@ -194,14 +198,13 @@ impl Cluster {
             | ServerEffect::WatchClosed { caller, call_id, .. } => (ActorId(caller.0), *call_id),
             _ => return,
         };
-        let host = self.actors[caller].identity.host.clone();
-        let server_host = self.control_plane[server].name.clone();
+        let (host, server_host) = (&self.actors[caller].identity.host, &self.control_plane[server].name);
         // Messages across a partition are lost; the caller's timeout was scheduled when the partition began.
-        if !self.networking.can_reach(&server_host, &host) {
+        if !self.networking.can_reach(server_host, host) {
             return;
         }
-        let delay = self.latency(&server_host, &host);
-        let Some(open) = self.control_plane.open_requests.get(&(caller, call_id)) else { return };
+        let delay = self.latency(server_host, host);
+        let Some(open) = self.control_plane.open_requests.get(caller, call_id) else { return };
         let cause = open.cause;
         match effect {
             ServerEffect::Respond { outcome, .. } => self.send_outcome(caller, call_id, outcome, cause, delay),
@@ -210,7 +213,7 @@ impl Cluster {
                 self.deliver_watch(caller, call_id, events, delay);
             }
             ServerEffect::WatchClosed { status, .. } => {
-                self.control_plane.open_requests.remove(&(caller, call_id));
+                self.control_plane.open_requests.remove(caller, call_id);
                 let delay = delay + SimDuration::from_micros(self.spec.delays.watch);
                 self.deliver(caller, CauseId::NONE, Incoming::WatchClosed { ticket: call_id, status }, delay);
             }
@@ -232,10 +235,10 @@ impl Cluster {
             return self.proxy_to_service(caller, call_id, service, cause, delay);
         }
         // A watch stays open after its first answer.
-        let stays_open = outcome.is_ok()
-            && self.control_plane.open_requests.get(&(caller, call_id)).is_some_and(|open| open.is_watch);
+        let stays_open =
+            outcome.is_ok() && self.control_plane.open_requests.get(caller, call_id).is_some_and(|open| open.is_watch);
         if !stays_open {
-            self.control_plane.open_requests.remove(&(caller, call_id));
+            self.control_plane.open_requests.remove(caller, call_id);
         }
         self.deliver(caller, cause, Incoming::Response { ticket: call_id, outcome }, delay);
     }
@@ -273,11 +276,11 @@ impl Cluster {
             .control_plane
             .open_requests
             .iter()
-            .filter(|((id, _), open)| is_broken(*id, open))
-            .map(|(key, _)| *key)
+            .filter(|(id, _, open)| is_broken(*id, open))
+            .map(|(id, call_id, _)| (id, call_id))
             .collect();
         for (id, call_id) in broken {
-            let Some(open) = self.control_plane.open_requests.remove(&(id, call_id)) else { continue };
+            let Some(open) = self.control_plane.open_requests.remove(id, call_id) else { continue };
             // A watch that hangs is noticed later than a request.
             let delay = if open.is_watch && delay == REQUEST_TIMEOUT { WATCH_TIMEOUT } else { delay };
             if open.is_watch {
@@ -315,15 +318,7 @@ impl Cluster {
         actor.incarnation += 1;
         actor.server = None;
         actor.effects.take();
-        let open: Vec<_> = self
-            .control_plane
-            .open_requests
-            .range((id, CallId(0))..=(id, CallId(u64::MAX)))
-            .map(|(key, _)| *key)
-            .collect();
-        for key in open {
-            self.control_plane.open_requests.remove(&key);
-        }
+        self.control_plane.open_requests.remove_all(id);
         for control_plane in self.control_plane.nodes.iter_mut() {
             control_plane.server.disconnect(id.caller());
         }

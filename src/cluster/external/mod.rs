@@ -106,7 +106,7 @@ impl Cluster {
         let Some(&call) = self.external.calls.get(&(actor, call_id)) else { return };
         let is_last = match &response {
             // A watch or stream stays open after its first response.
-            ExternalResponse::Outcome(_) => !self.control_plane.open_requests.contains_key(&(actor, call_id)),
+            ExternalResponse::Outcome(_) => self.control_plane.open_requests.get(actor, call_id).is_none(),
             ExternalResponse::Watch(_) => false,
             ExternalResponse::WatchClosed(_) => true,
             ExternalResponse::Stream(chunk) => chunk.exit_code.is_some(),

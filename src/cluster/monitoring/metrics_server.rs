@@ -157,7 +157,7 @@ impl Cluster {
         cause: CauseId,
         delay: SimDuration,
     ) {
-        let Some(request) = self.control_plane.open_requests.remove(&(caller, call_id)).and_then(|open| open.request)
+        let Some(request) = self.control_plane.open_requests.remove(caller, call_id).and_then(|open| open.request)
         else {
             return;
         };

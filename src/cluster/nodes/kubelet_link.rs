@@ -154,7 +154,7 @@ impl Cluster {
         cause: CauseId,
         delay: SimDuration,
     ) {
-        let request = self.control_plane.open_requests.get(&(actor, call_id)).and_then(|open| open.request.clone());
+        let request = self.control_plane.open_requests.get(actor, call_id).and_then(|open| open.request.clone());
         let (Some(request), Some(index)) = (request, self.nodes.find(node)) else {
             return self.reject_stream(actor, call_id, &format!("no such host {node}"), delay);
         };
@@ -228,7 +228,7 @@ impl Cluster {
     }
 
     fn reject_stream(&mut self, actor: ActorId, call_id: CallId, text: &str, delay: SimDuration) {
-        self.control_plane.open_requests.remove(&(actor, call_id));
+        self.control_plane.open_requests.remove(actor, call_id);
         // Kubelet errors reach the client as a generic BadRequest.
         let outcome = Err(Box::new(Status::new(400, Reason::BadRequest, text)));
         self.deliver(actor, CauseId::NONE, Incoming::Response { ticket: call_id, outcome }, delay);
@@ -248,7 +248,7 @@ impl Cluster {
         let is_last = chunk.exit_code.is_some();
         if is_last {
             self.nodes[index].streams.remove(&stream);
-            self.control_plane.open_requests.remove(&(client.actor, client.call_id));
+            self.control_plane.open_requests.remove(client.actor, client.call_id);
         } else if let Some(client) = self.nodes[index].streams.get_mut(&stream) {
             client.is_open = true;
         }

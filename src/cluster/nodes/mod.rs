@@ -6,11 +6,11 @@ pub(crate) mod hardware;
 pub(crate) mod kubelet_link;
 pub(crate) mod node;
 
-use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::ops::{Deref, Index, IndexMut};
 use std::sync::Arc;
 
+use podlab_engine::FastMap;
 use podlab_machine::cri::SandboxId;
 use podlab_machine::kernel::Sandbox;
 use podlab_machine::{ContainerId, ContainerState};
@@ -22,7 +22,7 @@ use crate::nodes::node::ClusterNode;
 pub(crate) struct Nodes {
     /// Shared with checkpoints: mutable indexing copies a node on its first write.
     all: IndexVec<NodeIndex, Arc<ClusterNode>>,
-    by_name: BTreeMap<Arc<str>, NodeIndex>,
+    by_name: FastMap<Arc<str>, NodeIndex>,
 }
 
 impl Nodes {
