@@ -9,10 +9,10 @@ use podlab_apiserver::{Outcome, Reason, Request};
 use podlab_engine::{CauseId, SimDuration, SimTime};
 use podlab_model::{Kind, ObjectKey};
 
+use super::caches::Caches;
 use super::component::Ctx;
 use super::informer::Delta;
 use super::recorder::Recorder;
-use super::store::Caches;
 
 /// One control loop of the controller manager.
 pub trait Controller: Any + Send + Sync {
@@ -108,6 +108,7 @@ pub struct Enqueue {
 }
 
 impl Enqueue {
+    #[inline]
     pub(super) fn new(now: SimTime, cause: CauseId) -> Self {
         Self { now, cause, keys: Vec::new() }
     }

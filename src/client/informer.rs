@@ -54,11 +54,13 @@ pub struct Delta {
 
 impl Delta {
     /// The object after the change, or its last state when it was deleted.
+    #[inline]
     #[must_use]
     pub fn object(&self) -> &Object {
         self.new.as_ref().or(self.old.as_ref()).expect("a delta has an old or a new object")
     }
 
+    #[inline]
     #[must_use]
     pub fn is_removal(&self) -> bool {
         self.new.is_none()
@@ -131,6 +133,7 @@ impl Informer {
     }
 
     /// Whether this message is for this informer.
+    #[inline]
     #[must_use]
     pub fn expects(&self, incoming: &Incoming) -> bool {
         match (incoming, self.state) {
@@ -157,7 +160,9 @@ impl Informer {
                 self.wait(was_listing || is_expired(&status), ctx);
             }
             Incoming::Watch { events, .. } => {
-                return events.into_iter().filter_map(|event| self.apply(event)).collect();
+                let mut deltas = Vec::with_capacity(events.len());
+                deltas.extend(events.into_iter().filter_map(|event| self.apply(event)));
+                return deltas;
             }
             Incoming::WatchClosed { status, .. } => self.wait(status.is_some_and(|status| is_expired(&status)), ctx),
             Incoming::Stream { .. } => {}

@@ -6,8 +6,9 @@
 //! **Invariants.** Nothing here touches a store or another component. Everything a component knows came through a request
 //! or a watch, so it may be out of date, as in Kubernetes.
 //!
-//! Reading order: [`component`], [`store`], [`informer`], [`workqueue`], [`controller`], [`runner`], [`recorder`], [`leader_election`].
+//! Reading order: [`component`], [`store`], [`informer`], [`caches`], [`workqueue`], [`controller`], [`runner`], [`recorder`], [`leader_election`].
 
+pub mod caches;
 pub mod component;
 pub mod controller;
 mod index;
@@ -24,13 +25,14 @@ pub mod quota {
     pub use podlab_apiserver::admission::resource_quota::{Usage, applies, usage_of};
 }
 
+pub use caches::Caches;
 pub use component::{Component, Ctx, Effect, EffectBuffer, Identity, Incoming, Timer};
 pub use controller::{Call, Controller, Enqueue, Plan, Verdict};
 pub use informer::{Delta, Informer};
 pub use leader_election::{Election, LeaderElector};
 pub use recorder::{EventType, Recorder, reference};
 pub use runner::Runner;
-pub use store::{Caches, Store};
+pub use store::Store;
 pub use workqueue::WorkQueue;
 
 // The request types of the API server. Components know the server only through this crate.

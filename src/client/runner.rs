@@ -8,11 +8,11 @@ use podlab_apiserver::{Body, CallId, Outcome, User};
 use podlab_engine::{CauseId, SimDuration, SimTime};
 use podlab_model::{Kind, ObjectKey};
 
+use super::caches::Caches;
 use super::component::{Ctx, Timer};
 use super::controller::{Call, Controller, Enqueue, Plan, Verdict};
 use super::informer::Delta;
 use super::recorder::Recorder;
-use super::store::Caches;
 use super::workqueue::WorkQueue;
 
 /// The groups of ServiceAccounts of kube-system.
@@ -26,7 +26,7 @@ pub struct Runner {
     queue: WorkQueue,
     recorder: Recorder,
     running: BTreeMap<ObjectKey, Running>,
-    calls: BTreeMap<CallId, (ObjectKey, Call)>,
+    calls: BTreeMap<CallId, Box<(ObjectKey, Call)>>,
     /// When the next timer for delayed keys runs out.
     wake_at: Option<SimTime>,
     /// The key that was reconciled last, and when.
@@ -122,10 +122,20 @@ impl Runner {
         let kind = delta.object().kind();
         let is_custom = matches!(kind, Kind::Custom(_)) && self.controller.watches_custom();
         if is_custom || self.controller.watches().contains(&kind) {
-            let mut enqueue = Enqueue::new(now, delta.cause);
-            self.controller.on_change(delta, caches, &mut enqueue);
+            self.on_watched_delta(delta, caches, now);
+        }
+    }
+
+    /// Like `on_delta`, for a kind that the controller is known to watch. Returns whether a key was added.
+    #[inline]
+    pub fn on_watched_delta(&mut self, delta: &Delta, caches: &Caches, now: SimTime) -> bool {
+        let mut enqueue = Enqueue::new(now, delta.cause);
+        self.controller.on_change(delta, caches, &mut enqueue);
+        let has_keys = !enqueue.keys.is_empty();
+        if has_keys {
             self.enqueue(enqueue);
         }
+        has_keys
     }
 
     /// Whether this timer is for this controller.
@@ -153,7 +163,7 @@ impl Runner {
     }
 
     pub fn on_outcome(&mut self, ticket: CallId, outcome: &Outcome, ctx: &mut Ctx<'_>) {
-        let (key, call) = self.calls.remove(&ticket).expect("the answer is to a call of this controller");
+        let (key, call) = *self.calls.remove(&ticket).expect("the answer is to a call of this controller");
         let running = self.running.get_mut(&key).expect("a plan with open calls is running");
         ctx.cause = running.cause;
         let verdict = self.controller.on_outcome(&key, &call, outcome, &mut self.recorder, ctx);
@@ -251,7 +261,7 @@ impl Runner {
                 request.user = Arc::clone(account);
             }
             let ticket = ctx.send(request);
-            self.calls.insert(ticket, (key.clone(), call));
+            self.calls.insert(ticket, Box::new((key.clone(), call)));
         }
     }
 

@@ -1,12 +1,10 @@
 //! The store of an informer: the last known state of each object, with indices by owner and by node.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
-use podlab_model::{Kind, Meta, Object, Pod, Resource};
+use podlab_model::{Meta, Object, Pod, Resource};
 
 use super::index::Index;
-use super::informer::Informer;
 use super::name_index::{NameIndex, hash_of};
 
 /// Objects of one kind, by namespace and name.
@@ -121,78 +119,4 @@ impl Store {
 
 fn is_named(slots: &[Option<Object>], slot: usize, namespace: &str, name: &str) -> bool {
     slots[slot].as_ref().is_some_and(|object| object.name() == name && object.namespace() == namespace)
-}
-
-/// The informers of one process by kind, shared by all its controllers.
-#[derive(Clone, Debug, Default)]
-pub struct Caches {
-    informers: BTreeMap<Kind, Informer>,
-}
-
-impl Caches {
-    /// Informers for these kinds in all namespaces.
-    #[must_use]
-    pub fn of(kinds: impl IntoIterator<Item = Kind>) -> Self {
-        Self { informers: kinds.into_iter().map(|kind| (kind, Informer::new(kind.number(), kind))).collect() }
-    }
-
-    /// Adds an informer, as for a kind of which only some objects are watched.
-    #[must_use]
-    pub fn with(mut self, informer: Informer) -> Self {
-        self.informers.insert(informer.kind(), informer);
-        self
-    }
-
-    /// Adds an informer for a kind that was declared by a CustomResourceDefinition.
-    pub fn add(&mut self, informer: Informer) {
-        self.informers.insert(informer.kind(), informer);
-    }
-
-    /// Removes the informer of a kind whose CustomResourceDefinition was deleted.
-    pub fn take(&mut self, kind: Kind) -> Option<Informer> {
-        self.informers.remove(&kind)
-    }
-
-    pub fn informers_mut(&mut self) -> impl Iterator<Item = &mut Informer> {
-        self.informers.values_mut()
-    }
-
-    /// Whether the first list of every built-in kind has arrived. Custom kinds are not waited for.
-    #[must_use]
-    pub fn have_synced(&self) -> bool {
-        let built_in = self.informers.values().filter(|informer| !matches!(informer.kind(), Kind::Custom(_)));
-        built_in.into_iter().all(Informer::has_synced)
-    }
-
-    /// `None` if the kind is not watched.
-    #[must_use]
-    pub fn store(&self, kind: Kind) -> Option<&Store> {
-        self.informers.get(&kind).map(Informer::store)
-    }
-
-    pub fn stores(&self) -> impl Iterator<Item = &Store> {
-        self.informers.values().map(Informer::store)
-    }
-
-    #[must_use]
-    pub fn get<R: Resource>(&self, namespace: &str, name: &str) -> Option<&Arc<R>> {
-        R::of(self.store(R::KIND)?.get(namespace, name)?)
-    }
-
-    pub fn all<R: Resource>(&self) -> impl Iterator<Item = &Arc<R>> {
-        self.store(R::KIND).into_iter().flat_map(Store::iter).filter_map(R::of)
-    }
-
-    pub fn list<'a, R: Resource>(&'a self, namespace: &'a str) -> impl Iterator<Item = &'a Arc<R>> {
-        self.store(R::KIND).into_iter().flat_map(move |store| store.in_namespace(namespace)).filter_map(R::of)
-    }
-
-    /// The objects of a kind whose controller has this UID.
-    pub fn controlled_by<'a, R: Resource>(&'a self, uid: &'a str) -> impl Iterator<Item = &'a Arc<R>> {
-        self.store(R::KIND).into_iter().flat_map(move |store| store.controlled_by(uid)).filter_map(R::of)
-    }
-
-    pub fn pods_on<'a>(&'a self, node: &'a str) -> impl Iterator<Item = &'a Arc<Pod>> {
-        self.store(Kind::Pod).into_iter().flat_map(move |store| store.on_node(node)).filter_map(Pod::of)
-    }
 }

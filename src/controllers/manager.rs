@@ -4,7 +4,7 @@
 //! Models `cmd/kube-controller-manager/app/controllermanager.go`. **Not modelled:** the client-side limit of requests per
 //! second (`--kube-api-qps`).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use podlab_client::{
     Caches, CallId, Component, Controller, Ctx, Delta, Election, Incoming, Informer, LeaderElector, Runner, Timer,
@@ -28,6 +28,9 @@ pub struct ControllerManager {
     runners: Vec<Runner>,
     /// The runners that watch each built-in kind.
     listeners: BTreeMap<Kind, Vec<usize>>,
+    /// The runners that may have work. Most have none, and a message must not have to ask each.
+    busy: BTreeSet<usize>,
+    have_caches_synced: bool,
     elector: Option<LeaderElector>,
     /// The number of the next informer of a custom kind.
     next_informer: u16,
@@ -48,7 +51,15 @@ impl ControllerManager {
             |kind: &Kind| (0..controllers.len()).filter(|one| controllers[*one].watches().contains(kind)).collect();
         let listeners = kinds.iter().map(|kind| (*kind, wants(kind))).collect();
         let runners = (0..).zip(controllers).map(|(number, one)| Runner::new(number, one).with_account()).collect();
-        Self { caches: Caches::of(kinds), runners, listeners, elector: None, next_informer: DECLARED }
+        Self {
+            caches: Caches::of(kinds),
+            runners,
+            listeners,
+            busy: BTreeSet::new(),
+            have_caches_synced: false,
+            elector: None,
+            next_informer: DECLARED,
+        }
     }
 
     #[must_use]
@@ -101,27 +112,35 @@ impl ControllerManager {
         for delta in deltas {
             if let Some(listeners) = self.listeners.get(&delta.object().kind()) {
                 for listener in listeners {
-                    self.runners[*listener].on_delta(delta, &self.caches, ctx.now);
+                    if self.runners[*listener].on_watched_delta(delta, &self.caches, ctx.now) {
+                        self.busy.insert(*listener);
+                    }
                 }
                 continue;
             }
-            for runner in &mut self.runners {
+            for (number, runner) in self.runners.iter_mut().enumerate() {
                 runner.on_delta(delta, &self.caches, ctx.now);
+                self.busy.insert(number);
             }
         }
     }
 
     /// Lets controllers reconcile, once all caches are filled.
     fn work(&mut self, ctx: &mut Ctx<'_>) {
-        if self.leads() && self.runners.iter().any(Runner::has_work) && self.caches.have_synced() {
-            for runner in self.runners.iter_mut().filter(|runner| runner.has_work()) {
-                runner.work(&self.caches, ctx);
-            }
+        self.have_caches_synced = self.have_caches_synced || self.caches.have_synced();
+        if self.leads() && self.have_caches_synced {
+            self.busy.retain(|number| {
+                let runner = &mut self.runners[*number];
+                if runner.has_work() {
+                    runner.work(&self.caches, ctx);
+                }
+                runner.has_work()
+            });
         }
     }
 
     fn on_informer(&mut self, incoming: Incoming, ctx: &mut Ctx<'_>) {
-        let Some(informer) = self.caches.informers_mut().find(|informer| informer.expects(&incoming)) else { return };
+        let Some(informer) = self.caches.informer_for(&incoming) else { return };
         let deltas = informer.handle(incoming, ctx);
         self.watch_declared(&deltas, ctx);
         if self.leads() {
@@ -153,19 +172,22 @@ impl ControllerManager {
     }
 
     fn on_response(&mut self, ticket: CallId, incoming: Incoming, ctx: &mut Ctx<'_>) {
-        let Some(runner) = self.runners.iter_mut().find(|runner| runner.expects(ticket)) else {
+        let Some((number, runner)) = self.runners.iter_mut().enumerate().find(|(_, runner)| runner.expects(ticket))
+        else {
             self.on_informer(incoming, ctx);
             return;
         };
         if let Incoming::Response { outcome, .. } = incoming {
             runner.on_outcome(ticket, &outcome, ctx);
             runner.work(&self.caches, ctx);
+            self.busy.insert(number);
         }
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
-        if let Some(runner) = self.runners.iter_mut().find(|runner| runner.expects_timer(timer)) {
-            runner.on_timer(timer, &self.caches, ctx);
+        if let Some(number) = self.runners.iter().position(|runner| runner.expects_timer(timer)) {
+            self.runners[number].on_timer(timer, &self.caches, ctx);
+            self.busy.insert(number);
             self.work(ctx);
         } else {
             self.on_informer(Incoming::Timer(timer), ctx);

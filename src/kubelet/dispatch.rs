@@ -1,6 +1,6 @@
 //! Passes request outcomes, timers and events of the machine to the part of the kubelet that waits for them.
 
-use podlab_client::{CallId, Ctx, EventType, Outcome, Timer};
+use podlab_client::{Ctx, EventType, Outcome, Timer};
 use podlab_engine::CauseId;
 use podlab_machine::MachineEventKind;
 
@@ -15,8 +15,7 @@ use super::static_pods;
 use super::streams::{self, StreamId};
 
 impl Kubelet {
-    pub(super) fn on_outcome(&mut self, ticket: CallId, outcome: &Outcome, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
-        let Some(call) = self.shared.calls.remove(&ticket) else { return };
+    pub(super) fn on_outcome(&mut self, call: Call, outcome: &Outcome, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         match call {
             Call::Node => self.node_status.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx)),
             Call::CsiNode => self.csi_node.on_outcome(outcome, &mut scope(&mut self.shared, host, ctx)),

@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_client::{Ctx, Incoming, Informer, Recorder};
-use podlab_engine::{CauseId, SimDuration};
+use podlab_client::{Ctx, Incoming, Informer, Recorder, Timer};
+use podlab_engine::{CauseId, SimDuration, VecMap};
 use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod};
@@ -72,7 +72,7 @@ impl Kubelet {
             service_env: ServiceEnvCache::default(),
             node: Informer::new(NODE, Kind::Node).with_fields(format!("metadata.name={node}")),
             objects: ObjectCache::default(),
-            calls: BTreeMap::new(),
+            calls: VecMap::new(),
             owners: Owners::default(),
             pleg: Pleg::default(),
             streams: Streams::default(),
@@ -130,6 +130,15 @@ impl Kubelet {
     }
 
     fn dispatch(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        match incoming {
+            Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => return self.on_timer(timer, host, ctx),
+            Incoming::Response { ticket, ref outcome } => {
+                if let Some(call) = self.shared.calls.remove(&ticket) {
+                    return self.on_outcome(call, outcome, host, ctx);
+                }
+            }
+            _ => {}
+        }
         if self.pods.expects(&incoming) {
             for delta in self.pods.handle(incoming, ctx) {
                 ctx.cause = delta.cause;
@@ -149,12 +158,6 @@ impl Kubelet {
         }
         if self.shared.objects.expects(&incoming) {
             self.on_objects(incoming, host, ctx);
-            return;
-        }
-        match incoming {
-            Incoming::Response { ticket, outcome } => self.on_outcome(ticket, &outcome, host, ctx),
-            Incoming::Timer(timer) => self.on_timer(timer, host, ctx),
-            Incoming::Watch { .. } | Incoming::WatchClosed { .. } | Incoming::Stream { .. } => {}
         }
     }
 

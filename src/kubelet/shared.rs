@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use podlab_client::CallId;
 use podlab_client::{Ctx, EventType, Informer, Recorder, Timer, reference};
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins};
 use podlab_model::core::{Node, ObjectReference};
 use podlab_model::{Kind, Object, Pod};
@@ -79,7 +79,7 @@ pub struct Shared {
     pub node: Informer,
     /// Secrets, claims, volumes and other objects that its Pods refer to.
     pub objects: ObjectCache,
-    pub calls: BTreeMap<CallId, Call>,
+    pub calls: VecMap<CallId, Call>,
     pub owners: Owners,
     pub pleg: Pleg,
     pub streams: Streams,

@@ -37,6 +37,7 @@ macro_rules! declare {
             }
 
             /// A unique small index for each built-in kind; all custom kinds share the next one.
+            #[inline]
             #[must_use]
             pub fn number(self) -> u16 {
                 match self {

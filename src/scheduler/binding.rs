@@ -36,6 +36,12 @@ struct Binding {
     reservation: VolumeReservation,
 }
 
+impl Bindings {
+    pub(super) fn is_sent(&self, ticket: CallId) -> bool {
+        self.sent.contains_key(&ticket)
+    }
+}
+
 impl Scheduler {
     /// Reserves volumes on the node, and binds the Pod as soon as they are bound.
     pub(super) fn begin_binding(&mut self, queued: QueuedPod, node: Arc<str>, ctx: &mut Ctx<'_>) {

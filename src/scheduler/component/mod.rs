@@ -66,6 +66,7 @@ pub struct Scheduler {
     pub(super) evictions: Evictions,
     pub(super) decisions: Decisions,
     informers: Caches,
+    have_informers_synced: bool,
     elector: Option<LeaderElector>,
     is_busy: bool,
     backoff_at: Option<SimTime>,
@@ -96,6 +97,7 @@ impl Scheduler {
             bindings: Bindings::default(),
             evictions: Evictions::default(),
             informers: Caches::of(WATCHED).with(pods),
+            have_informers_synced: false,
             elector: None,
             is_busy: false,
             backoff_at: None,
@@ -222,7 +224,8 @@ impl Scheduler {
     /// Starts the timers that are necessary and not running.
     fn set_timers(&mut self, ctx: &mut Ctx<'_>) {
         ctx.cause = podlab_engine::CauseId::NONE;
-        if !self.is_busy && self.leads() && self.informers.have_synced() && self.queue.is_ready() {
+        self.have_informers_synced = self.have_informers_synced || self.informers.have_synced();
+        if !self.is_busy && self.leads() && self.have_informers_synced && self.queue.is_ready() {
             self.is_busy = true;
             let duration =
                 if ctx.is_fast_start() { FAST_START_CYCLE } else { self.algorithm.duration(&self.cache.snapshot) };
@@ -247,7 +250,11 @@ impl Scheduler {
             self.on_election(election, ctx);
             return;
         }
-        let informer = self.informers.informers_mut().find(|informer| informer.expects(&incoming));
+        let informer = match &incoming {
+            Incoming::Timer(timer) if timer.purpose != Timer::INFORMER => None,
+            Incoming::Response { ticket, .. } if self.bindings.is_sent(*ticket) => None,
+            _ => self.informers.informer_for(&incoming),
+        };
         if let Some(informer) = informer {
             let kind = informer.kind();
             for delta in informer.handle(incoming, ctx) {
