@@ -11,6 +11,7 @@
 pub mod caches;
 pub mod component;
 pub mod controller;
+mod correlator;
 mod index;
 pub mod informer;
 pub mod leader_election;

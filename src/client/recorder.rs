@@ -1,32 +1,27 @@
 //! The event recorder: writes the Events that `kubectl get events` shows. Equal events are counted, not repeated.
 //!
-//! Models `staging/src/k8s.io/client-go/tools/record/events_cache.go` (most components) and
+//! Models `staging/src/k8s.io/client-go/tools/record/event.go` (most components) and
 //! `tools/events/event_broadcaster.go` (the scheduler).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, PatchType, Verb};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{FastMap, SimDuration, SimTime};
 use podlab_model::core::{Event, EventSeries, EventSource, ObjectReference};
+use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, time};
 
 use super::component::Ctx;
+use super::correlator::{Correlator, Occurrence, Verdict, hash};
 
 /// A series ends after this time without another event. Source: `event_broadcaster.go`, `finishTime`.
 const SERIES_FINISH: SimDuration = SimDuration::from_secs(6 * 60);
 /// How often the count of a running series is written. Source: `event_broadcaster.go`, `refreshTime`.
 const SERIES_REFRESH: SimDuration = SimDuration::from_secs(30 * 60);
-/// Events about one object: this many at once, then one every five minutes. Source: `events_cache.go`,
-/// `defaultSpamBurst`, `defaultSpamQPS`.
-const SPAM_BURST: u64 = 25;
-const SPAM_REFILL: SimDuration = SimDuration::from_secs(300);
-/// This many different messages about one object for one reason become one event, unless more than the interval lies
-/// between two of them. Source: `events_cache.go`, `defaultAggregateMaxEvents`, `defaultAggregateIntervalInSeconds`.
-const SIMILAR_MAX: usize = 10;
-const SIMILAR_INTERVAL: SimDuration = SimDuration::from_secs(600);
+const SERIES_LIMIT_MIN: usize = 1_024;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventType {
@@ -44,94 +39,34 @@ impl EventType {
     }
 }
 
-/// The two event recorders of Kubernetes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Style {
-    /// `core/v1`: events with another message are different events. The count is written at once.
-    Legacy,
-    /// `events.k8s.io/v1`: the message of the first event stays. The count is written with the second event, then
-    /// rarely.
-    Series { action: &'static str },
-}
-
 /// Writes the Events of one source, and counts equal ones.
 #[derive(Clone, Debug)]
 pub struct Recorder {
     source: Arc<str>,
-    seen: BTreeMap<Key, EventLog>,
-    aggregates: BTreeMap<Key, Aggregate>,
-    spam: BTreeMap<Key, TokenBucket>,
+    correlator: Correlator,
+    /// By a hash of what makes two events of a series equal.
+    series: FastMap<u128, Series>,
+    /// Finished series are dropped when there are so many.
+    series_limit: usize,
     /// The nanosecond in the name of the last event.
-    last_name: i128,
-}
-
-/// A 128-bit hash of what makes two events equal. There are several for each Pod, so the texts are not kept.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Key(u128);
-
-impl Key {
-    /// A multiplicative hash over words of eight bytes. Several are made for every Event, so it has to be fast. The
-    /// constants are the fractions of the golden ratio and of the square root of 2.
-    fn of<const N: usize>(parts: [&str; N]) -> Self {
-        let mut sums = [0x9e37_79b9_7f4a_7c15_u64, 0x6a09_e667_f3bc_c909];
-        let mut fold = |word: u64| {
-            for (sum, factor) in sums.iter_mut().zip([0x9e37_79b9_7f4a_7c15_u64, 0x6a09_e667_f3bc_c909]) {
-                let product = u128::from(*sum ^ word) * u128::from(factor);
-                *sum = (product as u64) ^ ((product >> 64) as u64) ^ sum.rotate_left(29);
-            }
-        };
-        for part in parts {
-            let (words, rest) = part.as_bytes().as_chunks::<8>();
-            words.iter().for_each(|word| fold(u64::from_le_bytes(*word)));
-            // The length separates the parts.
-            let mut last = [0; 8];
-            last[..rest.len()].copy_from_slice(rest);
-            fold(u64::from_le_bytes(last));
-            fold(part.len() as u64);
-        }
-        Self(u128::from(sums[0]) << 64 | u128::from(sums[1]))
-    }
-
-    fn low(self) -> u64 {
-        (self.0 & u128::from(u64::MAX)) as u64
-    }
+    last_name: i64,
 }
 
 #[derive(Clone, Debug)]
-struct EventLog {
-    /// `None` when the event was dropped because there were too many.
-    name: Option<Arc<str>>,
+struct Series {
+    /// The nanosecond in its name.
+    name: i64,
     count: i32,
     last_at: SimTime,
     written_at: SimTime,
-}
-
-/// The different messages about one object for one reason, as hashes.
-#[derive(Clone, Debug)]
-struct Aggregate {
-    /// Most objects have only one message for a reason.
-    first: u64,
-    others: BTreeSet<u64>,
-    last_at: SimTime,
-}
-
-#[derive(Clone, Debug)]
-struct TokenBucket {
-    tokens: u64,
-    filled_at: SimTime,
 }
 
 impl Recorder {
     /// A recorder for `source`: `replicaset-controller`, `kubelet`, `default-scheduler`.
     #[must_use]
     pub fn new(source: impl Into<Arc<str>>) -> Self {
-        Self {
-            source: source.into(),
-            seen: BTreeMap::new(),
-            aggregates: BTreeMap::new(),
-            spam: BTreeMap::new(),
-            last_name: 0,
-        }
+        let (correlator, series) = (Correlator::default(), FastMap::default());
+        Self { source: source.into(), correlator, series, series_limit: SERIES_LIMIT_MIN, last_name: 0 }
     }
 
     pub fn event(
@@ -140,10 +75,10 @@ impl Recorder {
         object: &Object,
         event_type: EventType,
         reason: &str,
-        message: impl Into<Arc<str>>,
+        message: impl AsRef<str>,
     ) {
         if ctx.writes_events(event_type) {
-            self.correlate(ctx, reference(object), event_type, reason, message.into());
+            self.correlate(ctx, reference(object), event_type, reason, message.as_ref());
         }
     }
 
@@ -154,10 +89,10 @@ impl Recorder {
         regarding: ObjectReference,
         event_type: EventType,
         reason: &str,
-        message: impl Into<Arc<str>>,
+        message: impl AsRef<str>,
     ) {
         if ctx.writes_events(event_type) {
-            self.correlate(ctx, regarding, event_type, reason, message.into());
+            self.correlate(ctx, regarding, event_type, reason, message.as_ref());
         }
     }
 
@@ -169,162 +104,79 @@ impl Recorder {
         event_type: EventType,
         reason: &str,
         action: &'static str,
-        note: impl Into<Arc<str>>,
+        note: impl AsRef<str>,
     ) {
         if ctx.writes_events(event_type) {
-            self.write_series(ctx, reference(object), event_type, reason, note.into(), action);
+            self.write_series(ctx, reference(object), event_type, reason, note.as_ref(), action);
         }
     }
 
-    /// Writes an event of a series. The key holds the resource version of the object, so a changed object begins a
-    /// new series.
+    /// Writes an event of `events.k8s.io/v1`: the first message stays, and the count is written with the second event, then
+    /// rarely. The key holds the resource version of the object, so a changed object begins a new series.
     fn write_series(
         &mut self,
         ctx: &mut Ctx<'_>,
         regarding: ObjectReference,
         event_type: EventType,
         reason: &str,
-        note: Arc<str>,
+        note: &str,
         action: &'static str,
     ) {
-        let (uid, revision) = (text(&regarding.uid), text(&regarding.resource_version));
-        let key = Key::of([uid, revision, event_type.as_str(), reason, action]);
-        if self.seen.get(&key).is_some_and(|seen| ctx.now.since(seen.last_at) > SERIES_FINISH) {
-            self.seen.remove(&key);
-        }
-        let namespace = event_namespace(&regarding);
-        if let Some(seen) = self.seen.get_mut(&key) {
-            seen.count += 1;
-            seen.last_at = ctx.now;
-            if seen.count == 2 || ctx.now.since(seen.written_at) >= SERIES_REFRESH {
-                seen.written_at = ctx.now;
-                let last = Some(time::micro_time(seen.last_at));
-                let series = EventSeries { count: Some(seen.count), last_observed_time: last };
-                patch_event(ctx, &namespace, seen, json!({"series": series}));
+        let (uid, revision, now) = (text(&regarding.uid), text(&regarding.resource_version), ctx.now);
+        let key = hash([uid, revision, event_type.as_str(), reason, action]);
+        let is_running = |series: &Series| now.since(series.last_at) <= SERIES_FINISH;
+        if let Some(series) = self.series.get_mut(&key).filter(|series| is_running(series)) {
+            series.count += 1;
+            series.last_at = now;
+            if series.count == 2 || now.since(series.written_at) >= SERIES_REFRESH {
+                series.written_at = now;
+                let written =
+                    EventSeries { count: Some(series.count), last_observed_time: Some(time::micro_time(now)) };
+                patch_event(ctx, &regarding, series.name, json!({"series": written}));
             }
             return;
         }
-        let first = EventLog { name: None, count: 1, last_at: ctx.now, written_at: ctx.now };
-        let content = (event_type, reason, &*note);
-        let name = self.create(ctx, &namespace, regarding, content, &first, Style::Series { action });
-        self.seen.insert(key, EventLog { name: Some(name), ..first });
+        if self.series.len() >= self.series_limit {
+            self.series.retain(|_, series| is_running(series));
+            self.series_limit = SERIES_LIMIT_MIN.max(2 * self.series.len());
+        }
+        let name = next_name(&mut self.last_name, ctx);
+        self.series.insert(key, Series { name, count: 1, last_at: now, written_at: now });
+        let mut event = new_event(&self.source, name, regarding, event_type, reason, note.to_owned());
+        event.event_time = Some(time::micro_time(now));
+        event.action = Some(action.to_owned());
+        event.reporting_instance = Some([&*self.source, "-", &ctx.identity.host].concat());
+        create_event(ctx, event);
     }
 
-    /// Writes an event, unless there are too many about its object. Similar events are combined first. Source:
-    /// `events_cache.go`, `EventCorrelate`.
+    /// Writes an event of `core/v1`: one with another message is another event, and the count is written at once.
     fn correlate(
         &mut self,
         ctx: &mut Ctx<'_>,
         regarding: ObjectReference,
         event_type: EventType,
         reason: &str,
-        message: Arc<str>,
+        message: &str,
     ) {
-        let [uid, name, field] = [&regarding.uid, &regarding.name, &regarding.field_path].map(text);
-        let of_type = event_type.as_str();
-        let group = Key::of([uid, name, of_type, reason]);
-        let (key, message) = if self.is_aggregated(group, &message, ctx.now) {
-            (group, format!("(combined from similar events): {message}").into())
-        } else {
-            (Key::of([uid, name, field, of_type, reason, &message]), message)
-        };
-        let fresh = EventLog { name: None, count: 0, last_at: ctx.now, written_at: ctx.now };
-        let mut seen = self.seen.remove(&key).unwrap_or(fresh);
-        seen.count += 1;
-        seen.last_at = ctx.now;
-        if self.take_token(Key::of([uid, name, of_type]), ctx.now) {
-            let namespace = event_namespace(&regarding);
-            if seen.name.is_some() {
-                let patch = json!({"count": seen.count, "lastTimestamp": time::time(ctx.now), "message": &*message});
-                patch_event(ctx, &namespace, &seen, patch);
-            } else {
-                let content = (event_type, reason, &*message);
-                seen.name = Some(self.create(ctx, &namespace, regarding, content, &seen, Style::Legacy));
-            }
+        let [uid, name, field_path] = [&regarding.uid, &regarding.name, &regarding.field_path].map(text);
+        let occurrence = Occurrence { uid, name, field_path, event_type, reason, message };
+        let Some(Verdict { log, is_combined }) = self.correlator.correlate(&occurrence, ctx.now) else { return };
+        let message = [if is_combined { "(combined from similar events): " } else { "" }, message].concat();
+        if let Some(name) = log.name {
+            let patch = json!({"count": log.count, "lastTimestamp": time::time(ctx.now), "message": message});
+            return patch_event(ctx, &regarding, name, patch);
         }
-        self.seen.insert(key, seen);
-    }
-
-    /// Whether there are so many different messages for one reason that they are combined. Source: `events_cache.go`,
-    /// `EventAggregate`.
-    fn is_aggregated(&mut self, group: Key, message: &str, now: SimTime) -> bool {
-        let message = Key::of([message]).low();
-        let fresh = Aggregate { first: message, others: BTreeSet::new(), last_at: now };
-        let aggregate = self.aggregates.entry(group).or_insert_with(|| fresh.clone());
-        if now.since(aggregate.last_at) > SIMILAR_INTERVAL {
-            *aggregate = fresh;
-        }
-        aggregate.last_at = now;
-        if aggregate.first == message {
-            return aggregate.others.len() + 1 >= SIMILAR_MAX;
-        }
-        aggregate.others.insert(message);
-        let too_many = aggregate.others.len() + 1 >= SIMILAR_MAX;
-        if too_many {
-            aggregate.others.pop_first();
-        }
-        too_many
-    }
-
-    fn create(
-        &mut self,
-        ctx: &mut Ctx<'_>,
-        namespace: &str,
-        regarding: ObjectReference,
-        (event_type, reason, message): (EventType, &str, &str),
-        seen: &EventLog,
-        style: Style,
-    ) -> Arc<str> {
-        // Kubernetes names events by nanoseconds, so lists sorted by name are sorted by time. Simulated time has microseconds:
-        // random digits separate different components, and a second event at the same instant gets the next number.
-        let nanos = time::timestamp(ctx.now).as_nanosecond();
-        let nanos =
-            if self.last_name >= nanos { self.last_name + 1 } else { nanos + i128::from(ctx.random.below(1_000)) };
-        self.last_name = nanos;
-        let name: Arc<str> = [text(&regarding.name), ".", &format!("{nanos:x}")].concat().into();
-        let host = Some(ctx.identity.host.to_string()).filter(|host| !host.is_empty());
-        let mut event = Event {
-            involved_object: regarding,
-            type_: Some(event_type.as_str().to_owned()),
-            reason: Some(reason.to_owned()),
-            message: Some(message.to_owned()),
-            reporting_component: Some(self.source.to_string()),
-            ..Event::default()
-        };
-        event.metadata.name = Some(name.to_string());
-        event.metadata.namespace = Some(namespace.to_owned());
-        match style {
-            Style::Legacy => {
-                event.first_timestamp = Some(time::time(seen.written_at));
-                event.last_timestamp = Some(time::time(ctx.now));
-                event.count = Some(seen.count);
-                // Only the kubelet sets its host name.
-                let host = host.filter(|_| &*self.source == "kubelet");
-                event.reporting_instance = host.clone();
-                event.source = Some(EventSource { component: Some(self.source.to_string()), host });
-            }
-            Style::Series { action } => {
-                event.event_time = Some(time::micro_time(ctx.now));
-                event.action = Some(action.to_owned());
-                event.reporting_instance = Some(format!("{}-{}", self.source, host.unwrap_or_default()));
-            }
-        }
-        let request = ctx.request(Verb::Create, Kind::Event, namespace).named(Arc::clone(&name));
-        ctx.send_and_forget(request.body(Body::Object(event.into())));
-        name
-    }
-
-    /// Takes a token from the bucket of an object and event type; `false` when it is empty.
-    fn take_token(&mut self, about: Key, now: SimTime) -> bool {
-        let bucket = self.spam.entry(about).or_insert(TokenBucket { tokens: SPAM_BURST, filled_at: now });
-        let refills = now.since(bucket.filled_at).as_micros() / SPAM_REFILL.as_micros();
-        if refills > 0 {
-            bucket.tokens = (bucket.tokens + refills).min(SPAM_BURST);
-            bucket.filled_at += SPAM_REFILL * refills;
-        }
-        let may = bucket.tokens > 0;
-        bucket.tokens = bucket.tokens.saturating_sub(1);
-        may
+        let name = *log.name.insert(next_name(&mut self.last_name, ctx));
+        let mut event = new_event(&self.source, name, regarding, event_type, reason, message);
+        event.first_timestamp = Some(time::time(log.first_at));
+        event.last_timestamp = Some(time::time(ctx.now));
+        event.count = Some(log.count);
+        // Only the kubelet sets its host name.
+        let host = Some(&*ctx.identity.host).filter(|host| !host.is_empty() && &*self.source == "kubelet");
+        event.reporting_instance = host.map(str::to_owned);
+        event.source =
+            Some(EventSource { component: Some(self.source.as_ref().to_owned()), host: host.map(str::to_owned) });
+        create_event(ctx, event);
     }
 }
 
@@ -333,15 +185,57 @@ fn text(field: &Option<String>) -> &str {
 }
 
 /// Updates the count of an event that exists.
-fn patch_event(ctx: &mut Ctx<'_>, namespace: &str, seen: &EventLog, patch: Value) {
-    let Some(name) = &seen.name else { return };
-    let request = ctx.request(Verb::Patch, Kind::Event, namespace).named(Arc::clone(name));
+fn patch_event(ctx: &mut Ctx<'_>, regarding: &ObjectReference, name: i64, patch: Value) {
+    let request = ctx.request(Verb::Patch, Kind::Event, event_namespace(regarding)).named(full_name(regarding, name));
     ctx.send_and_forget(request.body(Body::Patch(PatchType::Strategic, patch)));
 }
 
+/// Kubernetes names events by nanoseconds, so lists sorted by name are sorted by time. Simulated time has microseconds: random
+/// digits separate different components, and a second event at the same instant gets the next number.
+fn next_name(last: &mut i64, ctx: &mut Ctx<'_>) -> i64 {
+    // As in Go, the number wraps in the year 2262.
+    let nanos = time::timestamp(ctx.now).as_nanosecond() as i64;
+    *last = if *last >= nanos { last.wrapping_add(1) } else { nanos.wrapping_add_unsigned(ctx.random.below(1_000)) };
+    *last
+}
+
+fn full_name(regarding: &ObjectReference, nanos: i64) -> String {
+    let object = text(&regarding.name);
+    let mut name = String::with_capacity(object.len() + 17);
+    name.push_str(object);
+    // Writing to a String cannot fail.
+    write!(name, ".{nanos:x}").unwrap_or_default();
+    name
+}
+
+fn new_event(
+    source: &str,
+    name: i64,
+    regarding: ObjectReference,
+    event_type: EventType,
+    reason: &str,
+    message: String,
+) -> Event {
+    let (name, namespace) = (Some(full_name(&regarding, name)), Some(event_namespace(&regarding).to_owned()));
+    Event {
+        metadata: ObjectMeta { name, namespace, ..ObjectMeta::default() },
+        involved_object: regarding,
+        type_: Some(event_type.as_str().to_owned()),
+        reason: Some(reason.to_owned()),
+        message: Some(message),
+        reporting_component: Some(source.to_owned()),
+        ..Event::default()
+    }
+}
+
+fn create_event(ctx: &mut Ctx<'_>, event: Event) {
+    let request = ctx.request_with(Verb::Create, event);
+    ctx.send_and_forget(request);
+}
+
 /// Events about cluster-scoped objects are in `default`.
-fn event_namespace(regarding: &ObjectReference) -> String {
-    regarding.namespace.clone().filter(|namespace| !namespace.is_empty()).unwrap_or_else(|| "default".to_owned())
+fn event_namespace(regarding: &ObjectReference) -> &str {
+    regarding.namespace.as_deref().filter(|namespace| !namespace.is_empty()).unwrap_or("default")
 }
 
 /// The reference by which an event names an object.

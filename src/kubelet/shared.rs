@@ -135,9 +135,8 @@ impl Scope<'_, '_> {
         self.ctx.random.jitter(span, 50)
     }
 
-    pub fn pod_event(&mut self, pod: &Arc<Pod>, event_type: EventType, reason: &str, message: impl Into<Arc<str>>) {
-        let about = reference(&Object::Pod(Arc::clone(pod)));
-        self.shared.recorder.event_about(self.ctx, about, event_type, reason, message);
+    pub fn pod_event(&mut self, pod: &Arc<Pod>, event_type: EventType, reason: &str, message: impl AsRef<str>) {
+        self.shared.recorder.event(self.ctx, &Object::Pod(Arc::clone(pod)), event_type, reason, message);
     }
 
     /// An event about a field of a Pod, such as `spec.containers{web}`.
@@ -147,7 +146,7 @@ impl Scope<'_, '_> {
         field: String,
         event_type: EventType,
         reason: &str,
-        message: impl Into<Arc<str>>,
+        message: impl AsRef<str>,
     ) {
         if !self.ctx.writes_events(event_type) {
             return;
@@ -158,7 +157,10 @@ impl Scope<'_, '_> {
     }
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.
-    pub fn node_event(&mut self, event_type: EventType, reason: &str, message: impl Into<Arc<str>>) {
+    pub fn node_event(&mut self, event_type: EventType, reason: &str, message: impl AsRef<str>) {
+        if !self.ctx.writes_events(event_type) {
+            return;
+        }
         let node = self.node_name().to_string();
         let about = ObjectReference {
             kind: Some(Kind::Node.name().to_owned()),

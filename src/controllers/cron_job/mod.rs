@@ -186,14 +186,7 @@ impl Sync {
         Object::from(Arc::clone(&self.cron))
     }
 
-    fn event(
-        &self,
-        kind: EventType,
-        reason: &str,
-        text: impl Into<Arc<str>>,
-        recorder: &mut Recorder,
-        ctx: &mut Ctx<'_>,
-    ) {
+    fn event(&self, kind: EventType, reason: &str, text: impl AsRef<str>, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
         recorder.event(ctx, &self.object(), kind, reason, text);
     }
 
