@@ -20,7 +20,7 @@ pub(super) struct Sync {
     view: View,
     steps: VecDeque<Step>,
     finish: Option<Finish>,
-    /// The step in progress, and the size before it.
+    /// The step in progress, and the size before it. `None` for a write of the Deployment, which the server would have to copy.
     running: Option<(Step, i32)>,
     /// A step failed, and the next sync must try again.
     fails: bool,
@@ -90,7 +90,7 @@ impl Sync {
                 ctx.request_with(Verb::Update, scaled)
             }
         };
-        self.running = Some((step.clone(), before));
+        self.running = (!matches!(step, Step::Write(_))).then(|| (step.clone(), before));
         Some(request)
     }
 
@@ -106,7 +106,11 @@ impl Sync {
 
     /// Handles the outcome of the step in progress.
     pub(super) fn on_outcome(&mut self, outcome: &Outcome, recorder: &mut Recorder, ctx: &mut Ctx<'_>) -> Verdict {
-        let Some((step, before)) = self.running.take() else { return Verdict::Continue };
+        let Some((step, before)) = self.running.take() else {
+            let written = outcome.as_ref().ok().and_then(Response::object).and_then(Deployment::of);
+            self.view.deployment = Arc::clone(written.unwrap_or(&self.view.deployment));
+            return if outcome.is_ok() { Verdict::Continue } else { Verdict::Retry };
+        };
         match outcome {
             Ok(response) => {
                 self.on_success(&step, before, response, recorder, ctx);
@@ -125,9 +129,6 @@ impl Sync {
         ctx: &mut Ctx<'_>,
     ) {
         let Some(object) = response.object() else { return };
-        if let Some(deployment) = Deployment::of(object) {
-            self.view.deployment = Arc::clone(deployment);
-        }
         let Some(rs) = ReplicaSet::of(object).filter(|_| !matches!(step, Step::Delete(_))) else { return };
         if matches!(step, Step::Create(_)) {
             self.view.new = Some(Arc::clone(rs));

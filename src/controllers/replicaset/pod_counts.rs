@@ -51,6 +51,9 @@ impl PodCounters {
             return;
         }
         let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref()?.get::<Pod>());
+        if old.zip(new).is_some_and(|(old, new)| counts_the_same(old, new)) {
+            return;
+        }
         if let Some(old) = old
             && new.is_none_or(|new| controller_uid(&new.metadata) != controller_uid(&old.metadata))
             && let Some(counter) = self.counter_of(old)
@@ -85,6 +88,13 @@ impl PodCounters {
         let counter = self.0.get_mut(controller_uid(&pod.metadata)?)?;
         (*counter.namespace == *pod.metadata.namespace()).then(|| Arc::make_mut(counter))
     }
+}
+
+fn counts_the_same(old: &Pod, new: &Pod) -> bool {
+    let state = |pod: &Pod| (pod.is_ready(), pod.is_terminal(), pod.metadata.is_terminating());
+    state(old) == state(new)
+        && controller_uid(&old.metadata) == controller_uid(&new.metadata)
+        && old.metadata.labels == new.metadata.labels
 }
 
 impl PodCounter {
