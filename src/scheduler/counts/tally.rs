@@ -151,9 +151,9 @@ impl Tallies {
             Some(since) => {
                 for (slot, change) in since {
                     let (pod, sign) = match change {
-                        Change::Node | Change::PodStatus => continue,
-                        Change::Added(pod) => (pod, 1),
-                        Change::Removed(pod) => (pod, -1),
+                        Change::Added(pod, demand) if self.may_count(*demand) => (pod, 1),
+                        Change::Removed(pod, demand) if self.may_count(*demand) => (pod, -1),
+                        _ => continue,
                     };
                     if let Some(node_index) = snapshot.node_index_of(slot) {
                         self.count(node_index, pod, sign, snapshot, topologies, counter);

@@ -14,8 +14,20 @@ pub enum Change {
     Node,
     /// The status of one of its Pods, which matters only to preemption.
     PodStatus,
-    Added(Arc<PodInfo>),
-    Removed(Arc<PodInfo>),
+    /// With the number of the Pod's demand, so that a count need not read the Pods of other workloads.
+    Added(Arc<PodInfo>, u32),
+    Removed(Arc<PodInfo>, u32),
+}
+
+impl Change {
+    pub(super) fn added(pod: Arc<PodInfo>) -> Self {
+        let demand = pod.demand.number;
+        Self::Added(pod, demand)
+    }
+
+    pub(super) fn removed(pod: &Arc<PodInfo>) -> Self {
+        Self::Removed(Arc::clone(pod), pod.demand.number)
+    }
 }
 
 /// The latest changes of nodes and Pods, with consecutive numbers.

@@ -199,7 +199,7 @@ impl Snapshot {
         let slot = self.slot(node);
         self.count_terms(&pod, 1);
         Arc::make_mut(&mut self.slots[slot].info).add_pod(Arc::clone(&pod));
-        self.record_change(slot, Change::Added(pod));
+        self.record_change(slot, Change::added(pod));
     }
 
     pub fn remove_pod(&mut self, node: &str, uid: &str) -> Option<Arc<PodInfo>> {
@@ -207,7 +207,7 @@ impl Snapshot {
         let removed = Arc::make_mut(&mut self.slots[slot].info).remove_pod(uid);
         if let Some(pod) = &removed {
             self.count_terms(pod, -1);
-            self.record_change(slot, Change::Removed(Arc::clone(pod)));
+            self.record_change(slot, Change::removed(pod));
         }
         self.release_slot_if_unused(slot);
         removed
@@ -220,8 +220,8 @@ impl Snapshot {
         Arc::make_mut(&mut self.slots[slot].info).replace_pod(before, Arc::clone(&pod));
         let (old, new) = (&before.pod, &pod.pod);
         if !Arc::ptr_eq(&before.demand, &pod.demand) || old.metadata.is_terminating() != new.metadata.is_terminating() {
-            self.record_change(slot, Change::Removed(Arc::clone(before)));
-            self.record_change(slot, Change::Added(pod));
+            self.record_change(slot, Change::removed(before));
+            self.record_change(slot, Change::added(pod));
         } else if !Arc::ptr_eq(&old.status, &new.status) {
             self.record_change(slot, Change::PodStatus);
         }
