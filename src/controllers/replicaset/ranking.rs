@@ -147,13 +147,16 @@ fn deletion_cost(pod: &Pod) -> i32 {
 }
 
 fn restarts(pod: &Pod, sidecars: bool) -> i32 {
+    if pod.status.has_no_exits() {
+        return 0;
+    }
     let init = pod.status.init_container_statuses.as_deref().unwrap_or_default();
     let statuses = if sidecars { init } else { pod.container_statuses() };
     statuses.iter().map(|status| status.restart_count).max().unwrap_or(0)
 }
 
 fn ready_since(pod: &Pod) -> Option<SimTime> {
-    Some(time::sim_time(pod.condition("Ready")?.last_transition_time.as_ref()?.0))
+    Some(time::sim_time(pod.status.condition_state("Ready")?.since?.0))
 }
 
 /// The younger one first. Ages are compared by powers of two; if they are equal, the smaller UID decides.

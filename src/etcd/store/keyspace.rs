@@ -140,7 +140,10 @@ mod tests {
             if random.below(3) == 0 {
                 assert_eq!(keyspace.remove(&entry.key).is_some(), model.remove(&entry.key).is_some());
             } else {
-                assert_eq!(keyspace.insert_with(&entry.key, |_| entry.clone()).is_some(), model.insert(entry.key.clone(), entry).is_some());
+                assert_eq!(
+                    keyspace.insert_with(&entry.key, |_| entry.clone()).is_some(),
+                    model.insert(entry.key.clone(), entry).is_some()
+                );
             }
         }
         assert_eq!(keyspace.len(), model.len());

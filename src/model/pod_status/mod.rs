@@ -119,6 +119,19 @@ impl LazyPodStatus {
         self.compact.as_ref()
     }
 
+    /// True if it is known that no container has ended or restarted.
+    #[must_use]
+    pub fn has_no_exits(&self) -> bool {
+        let is_first_run = |one: &CompactContainer| {
+            let restarts = one.instance.as_ref().map_or(0, |instance| instance.restart_count);
+            restarts == 0 && one.last_state.is_none() && !matches!(one.state, State::Terminated(_))
+        };
+        match &self.compact {
+            Some(compact) => compact.containers.iter().all(is_first_run),
+            None => self.container_statuses.is_none() && self.init_container_statuses.is_none(),
+        }
+    }
+
     /// True if all containers are known to have the resources that `spec` asks for.
     #[must_use]
     pub fn has_resources_of(&self, spec: &Arc<PodSpec>) -> bool {

@@ -5,6 +5,7 @@
 use podlab_engine::SimTime;
 use podlab_model::core::{Container, ContainerStateTerminated, ContainerStatus};
 use podlab_model::metav1::Time;
+use podlab_model::pod_status::{CompactContainer, ContainerList, State};
 use podlab_model::{Meta, Pod};
 
 use super::date;
@@ -26,6 +27,25 @@ pub struct PodSummary {
 impl PodSummary {
     #[must_use]
     pub fn of(pod: &Pod) -> Self {
+        Self::of_running(pod).unwrap_or_else(|| Self::of_any(pod))
+    }
+
+    /// Most Pods of a large cluster simply run. Their row needs only the compact form of the status.
+    fn of_running(pod: &Pod) -> Option<Self> {
+        let compact = pod.status.compact().filter(|compact| compact.extras.is_none() && pod.status.has_no_exits())?;
+        let runs =
+            |one: &CompactContainer| one.list == ContainerList::App && matches!(one.state, State::Running { .. });
+        let is_plain = compact.containers.iter().all(runs) && pod.spec.init_containers.is_none();
+        (is_plain && !pod.metadata.is_terminating()).then(|| Self {
+            status: pod.phase().to_owned(),
+            ready: compact.containers.iter().filter(|one| one.is_ready).count(),
+            containers: pod.spec.containers.len(),
+            restarts: 0,
+            last_restart: None,
+        })
+    }
+
+    fn of_any(pod: &Pod) -> Self {
         let init = pod.spec.init_containers.as_deref().unwrap_or_default();
         let sidecars = init.iter().filter(|container| is_sidecar(container)).count();
         let containers = pod.spec.containers.len() + sidecars;

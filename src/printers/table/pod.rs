@@ -19,7 +19,7 @@ pub(super) const COLUMNS: &[Column] = &[
 
 pub(super) fn cells(pod: &Pod, now: SimTime) -> Vec<String> {
     let summary = PodSummary::of(pod);
-    let pod_ip = pod.status.pod_ips.iter().flatten().next().map_or_else(|| pod.ip(), |ip| ip.ip.as_str());
+    let pod_ip = pod.status.pod_ips().next().unwrap_or_else(|| pod.ip());
     vec![
         name(&pod.metadata),
         format!("{}/{}", summary.ready, summary.containers),
@@ -28,7 +28,7 @@ pub(super) fn cells(pod: &Pod, now: SimTime) -> Vec<String> {
         age(&pod.metadata, now),
         text_or(Some(pod_ip), NONE),
         text_or(Some(pod.node_name()), NONE),
-        text_or(pod.status.nominated_node_name.as_deref(), NONE),
+        text_or(pod.status.nominated_node(), NONE),
         readiness_gates(pod),
     ]
 }

@@ -75,6 +75,9 @@ impl ContainerExits {
 
     /// Records the exits in a Pod's status; returns whether there were new ones.
     pub(super) fn record_exits(&mut self, pod: &Pod) -> bool {
+        if pod.status.has_no_exits() {
+            return false;
+        }
         let before = self.all.len();
         for status in pod.container_statuses() {
             let last = terminated(status.last_state.as_ref());

@@ -80,6 +80,7 @@ impl MapSource for ObjectFields {
             (Object::Pod(pod), "reason") => text(PodSummary::of(pod).status),
             (Object::Pod(pod), "node") => text(pod.node_name()),
             (Object::Pod(pod), "ip") => text(pod.ip()),
+            (Object::Pod(pod), "restarts") if pod.status.has_no_exits() => number(0),
             (Object::Pod(pod), "restarts") => {
                 number(pod.container_statuses().iter().map(|status| i64::from(status.restart_count)).sum())
             }
