@@ -1,11 +1,25 @@
 //! A cluster that is large enough to pack its history and Events shows the same as a small one.
 
+use std::borrow::Cow;
+
 use podlab::apiserver::Stored;
 use podlab::engine::SimDuration;
 use podlab::etcd::KeyRange;
-use podlab::session::bench::Bench;
+use podlab::model::{Meta, Pod};
+use podlab::session::Session;
+use podlab::session::bench::{self, Bench};
 
 use crate::ha::kubectl;
+
+#[test]
+fn goals_and_tables_leave_the_status_of_a_running_pod_compact() {
+    let mut session = Session::open(bench::scenario(8, 1, 160).unwrap().into(), 1).unwrap();
+    session.run_for(SimDuration::from_secs(60));
+    let mut cluster = session.cluster().clone();
+    assert_eq!(kubectl(&mut cluster, "get pods").matches(" Running ").count(), 160);
+    let is_compact = |pod: &Pod| matches!(pod.status.to_api(), Cow::Owned(_));
+    assert_eq!(cluster.count::<Pod>(|pod| pod.metadata.namespace() == "default" && is_compact(pod)), 160);
+}
 
 #[test]
 fn a_checkpoint_keeps_its_objects_when_the_cluster_that_goes_on_packs_them() {

@@ -119,8 +119,10 @@ mod tests {
     use crate::store::Revision;
     use podlab_engine::Seed;
 
-    fn entry(number: u64) -> Arc<KeyValue<u64>> {
-        let (revision, key) = (Revision(1), format!("/k/{number:04}").into());
+    fn entry(stem: &str, number: u64) -> Arc<KeyValue<u64>> {
+        // Some keys are the beginning of others.
+        let digits = format!("{number:04}");
+        let (revision, key) = (Revision(1), [stem, digits.trim_end_matches('0')].concat().into());
         Arc::new(KeyValue {
             key,
             create_revision: revision,
@@ -133,10 +135,16 @@ mod tests {
 
     #[test]
     fn it_behaves_like_a_sorted_map() {
+        for stem in ["/k/", "/registry/pods/default/web-", &"/a/long/common/beginning".repeat(5)] {
+            compare_with_a_map(stem);
+        }
+    }
+
+    fn compare_with_a_map(stem: &str) {
         let mut random = Seed(1).stream("keyspace");
         let (mut keyspace, mut model) = (Keyspace::new(), BTreeMap::new());
         for _ in 0..20_000 {
-            let entry = entry(random.below(2_000));
+            let entry = entry(stem, random.below(2_000));
             if random.below(3) == 0 {
                 assert_eq!(keyspace.remove(&entry.key).is_some(), model.remove(&entry.key).is_some());
             } else {
@@ -147,15 +155,16 @@ mod tests {
             }
         }
         assert_eq!(keyspace.len(), model.len());
-        for prefix in ["", "/k/1", "/k/12", "/k/199", "/z"] {
+        let key = |end: &str| [stem, end].concat();
+        for prefix in ["", &key(""), &key("1"), &key("12"), &key("199"), "/z"] {
             let range = KeyRange::prefix(prefix);
             let found: Vec<_> = keyspace.range(&range).map(|entry| entry.value).collect();
             let expected: Vec<_> = model.values().filter(|e| e.key.starts_with(prefix)).map(|e| e.value).collect();
             assert_eq!(found, expected, "{prefix}");
             assert_eq!(keyspace.count(&range), expected.len(), "{prefix}");
         }
-        let page = KeyRange::prefix_after("/k/1", "/k/1500");
-        let expected = model.keys().filter(|key| key.starts_with("/k/1") && &***key > "/k/1500").count();
+        let page = KeyRange::prefix_after(key("1").as_str(), &key("15"));
+        let expected = model.keys().filter(|it| it.starts_with(&key("1")) && ***it > *key("15")).count();
         assert_eq!((keyspace.range(&page).count(), keyspace.count(&page)), (expected, expected));
     }
 }

@@ -1,6 +1,7 @@
 //! Admission tests in a whole cluster: webhooks, CEL policies and their rejection messages.
 
 mod classes;
+mod equal_pods;
 mod policies;
 mod webhooks;
 
