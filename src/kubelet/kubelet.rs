@@ -2,14 +2,14 @@
 //!
 //! Models the sync loop of `pkg/kubelet/kubelet.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use podlab_client::{Ctx, Incoming, Informer, Recorder, Timer};
-use podlab_engine::{CauseId, SimDuration, VecMap};
+use podlab_engine::{CauseId, FastMap, SimDuration, VecMap};
 use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
-use podlab_model::{Kind, Meta, Pod};
+use podlab_model::{Kind, Meta, Pod, Resource};
 
 use super::admission;
 use super::config::{KubeletConfig, NodeNetwork};
@@ -46,7 +46,7 @@ pub struct Kubelet {
     pub(super) shared: Shared,
     pub(super) pods: Informer,
     pub(super) workers: Workers,
-    pub(super) numbers: BTreeMap<Arc<str>, PodNumber>,
+    pub(super) numbers: FastMap<Arc<str>, PodNumber>,
     next_number: PodNumber,
     pub(super) node_status: NodeStatusReporter,
     pub(super) csi_node: CsiNodeReporter,
@@ -71,6 +71,8 @@ impl Kubelet {
             services: Informer::new(SERVICES, Kind::Service),
             service_env: ServiceEnvCache::default(),
             node: Informer::new(NODE, Kind::Node).with_fields(format!("metadata.name={node}")),
+            own_node: None,
+            last_dns: None,
             objects: ObjectCache::default(),
             calls: VecMap::new(),
             owners: Owners::default(),
@@ -84,8 +86,8 @@ impl Kubelet {
         Self {
             shared,
             pods: Informer::new(PODS, Kind::Pod).with_fields(format!("spec.nodeName={node}")),
-            workers: BTreeMap::new(),
-            numbers: BTreeMap::new(),
+            workers: Workers::new(),
+            numbers: FastMap::default(),
             next_number: 0,
             node_status: NodeStatusReporter::default(),
             csi_node: CsiNodeReporter::default(),
@@ -216,7 +218,7 @@ impl Kubelet {
         if worker.is_finished() {
             worker.forget(&mut scope);
             if let Some(worker) = self.workers.remove(&number) {
-                self.numbers.remove(worker.pod.metadata.uid());
+                self.numbers.swap_remove(worker.pod.metadata.uid());
             }
         }
         if std::mem::take(&mut scope.shared.disks_changed) {
@@ -249,7 +251,7 @@ impl Kubelet {
         let number = self.next_number;
         self.next_number += 1;
         let cause = ctx.record("sync pod", TracePath { pod: &pod, container: None }, "");
-        let others = self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources());
+        let others = || self.workers.values().map(Arc::as_ref).filter(|other| !other.has_released_resources());
         let mut worker = PodWorker::new(number, Arc::clone(&pod), source, ctx.now, cause);
         let mut scope = scope(&mut self.shared, host, ctx);
         let is_known = recovery::adopt_running(&mut worker, &mut scope);
@@ -258,11 +260,11 @@ impl Kubelet {
         }
         let rejection = match is_known || pod.is_terminal() || pod.metadata.deletion_timestamp.is_some() {
             true => None,
-            false => admission::admit(&worker, others.clone(), &scope).err(),
+            false => admission::admit(&worker, others(), &scope).err(),
         };
         let mut victims = Vec::new();
         if rejection.as_ref().is_some_and(|rejection| rejection.reason.starts_with("OutOf")) {
-            let others: Vec<&PodWorker> = others.collect();
+            let others: Vec<&PodWorker> = others().collect();
             victims = preemption::victims(&worker, &others, &scope.shared.config.allocatable);
         }
         let rejection = rejection.filter(|_| victims.is_empty());
@@ -284,6 +286,7 @@ impl Kubelet {
 
     fn on_node(&mut self, incoming: Incoming, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
         let deltas = self.shared.node.handle(incoming, ctx);
+        self.shared.own_node = self.shared.node.store().get("", self.node_name()).and_then(Node::of).cloned();
         for delta in deltas {
             let node = delta.new.as_ref().and_then(|object| object.get::<Node>());
             ctx.cause = delta.cause;

@@ -2,10 +2,11 @@
 //!
 //! Models `pkg/kubelet/util/manager/watch_based_manager.go`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use podlab_client::{Ctx, Delta, Incoming, Informer};
+use podlab_engine::VecMap;
 use podlab_machine::Lookup;
 use podlab_model::{Kind, ObjectKey};
 
@@ -16,7 +17,7 @@ const FIRST_NUMBER: u16 = 16;
 
 #[derive(Clone, Debug, Default)]
 pub struct ObjectCache {
-    watched: BTreeMap<ObjectKey, WatchedObject>,
+    watched: VecMap<ObjectKey, WatchedObject>,
     next_number: u16,
 }
 
@@ -29,10 +30,10 @@ struct WatchedObject {
 impl ObjectCache {
     /// Looks an object up for a Pod. Begins to watch it if necessary.
     pub fn lookup(&mut self, pod: PodNumber, kind: Kind, namespace: &str, name: &str, ctx: &mut Ctx<'_>) -> Lookup {
-        let key = ObjectKey::new(kind, namespace, name);
-        if let Some(watched) = self.watched.get_mut(&key) {
+        let is_wanted = |key: &ObjectKey| key.kind == kind && *key.name == *name && *key.namespace == *namespace;
+        if let Some((_, watched)) = self.watched.iter_mut().find(|(key, _)| is_wanted(key)) {
             watched.pods.insert(pod);
-            return watched.lookup();
+            return watched.lookup(namespace, name);
         }
         let number = FIRST_NUMBER + self.next_number % (u16::MAX - FIRST_NUMBER);
         self.next_number = self.next_number.wrapping_add(1);
@@ -41,7 +42,8 @@ impl ObjectCache {
         let cause = ctx.cause;
         informer.start(ctx);
         ctx.cause = cause;
-        self.watched.insert(key, WatchedObject { informer, pods: BTreeSet::from([pod]) });
+        self.watched
+            .insert(ObjectKey::new(kind, namespace, name), WatchedObject { informer, pods: BTreeSet::from([pod]) });
         Lookup::Unknown
     }
 
@@ -74,8 +76,8 @@ impl ObjectCache {
 }
 
 impl WatchedObject {
-    fn lookup(&self) -> Lookup {
-        match self.informer.store().iter().next() {
+    fn lookup(&self, namespace: &str, name: &str) -> Lookup {
+        match self.informer.store().get(namespace, name) {
             Some(object) => Lookup::Found(object.clone()),
             None if self.informer.has_synced() => Lookup::Missing,
             None => Lookup::Unknown,

@@ -2,11 +2,11 @@
 //!
 //! Models `pkg/kubelet/pod_workers.go`.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 use podlab_client::CallId;
-use podlab_engine::{CauseId, SimDuration, SimTime};
+use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
 use podlab_model::resources::{Resources, pod_requests};
 use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase};
@@ -114,7 +114,7 @@ pub struct StatusReport {
 }
 
 /// The workers of a kubelet. Checkpoints share those that have not changed.
-pub type Workers = BTreeMap<PodNumber, Arc<PodWorker>>;
+pub type Workers = VecMap<PodNumber, Arc<PodWorker>>;
 
 /// The worker of one Pod.
 #[derive(Clone, Debug)]

@@ -31,6 +31,12 @@ fn port_mapping(port: &ContainerPort) -> Option<PortMapping> {
     })
 }
 
+/// Most Pods have the configuration of the Pod before them.
+fn shared_dns(dns: DnsConfig, scope: &mut Scope<'_, '_>) -> Arc<DnsConfig> {
+    let last = scope.shared.last_dns.take().filter(|last| **last == dns);
+    Arc::clone(scope.shared.last_dns.insert(last.unwrap_or_else(|| Arc::new(dns))))
+}
+
 impl PodWorker {
     pub fn make_sandbox(&mut self, scope: &mut Scope<'_, '_>) {
         let now = scope.now();
@@ -101,12 +107,14 @@ impl PodWorker {
     fn sandbox_config(&self, scope: &mut Scope<'_, '_>) -> SandboxConfig {
         let (meta, spec) = (&self.pod.metadata, &self.pod.spec);
         let aliases = spec.host_aliases.as_deref().unwrap_or_default();
+        let name: Arc<str> = meta.name().into();
+        let (hostname, domain) = (self.hostname(scope), self.domain(scope));
         SandboxConfig {
             namespace: meta.namespace().into(),
-            name: meta.name().into(),
             uid: meta.uid().into(),
-            hostname: self.hostname(scope),
-            domain: self.domain(scope).into(),
+            hostname: if hostname == name { Arc::clone(&name) } else { hostname },
+            name,
+            domain: if domain.is_empty() { Arc::default() } else { domain.into() },
             ip: None,
             host_network: self.is_host_network(),
             share_processes: spec.share_process_namespace == Some(true),
@@ -118,7 +126,7 @@ impl PodWorker {
                 .flat_map(|context| context.sysctls.iter().flatten())
                 .map(|sysctl| (sysctl.name.replace('/', "."), sysctl.value.clone()))
                 .collect(),
-            dns: self.dns(scope),
+            dns: shared_dns(self.dns(scope), scope),
             port_mappings: spec
                 .containers
                 .iter()
@@ -195,7 +203,7 @@ impl PodWorker {
     fn within_limits(&self, mut dns: DnsConfig, scope: &mut Scope<'_, '_>) -> DnsConfig {
         let searches = dns.searches.len();
         dns.searches.truncate(SEARCHES_MAX);
-        while dns.searches.join(" ").len() > SEARCH_LINE_MAX {
+        while dns.searches.iter().map(|search| search.len() + 1).sum::<usize>() > SEARCH_LINE_MAX + 1 {
             dns.searches.pop();
         }
         if dns.searches.len() < searches {

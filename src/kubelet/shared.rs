@@ -6,7 +6,7 @@ use std::sync::Arc;
 use podlab_client::CallId;
 use podlab_client::{Ctx, EventType, Informer, Recorder, Timer, reference};
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
-use podlab_machine::{ContainerId, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins};
+use podlab_machine::{ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins};
 use podlab_model::core::{Node, ObjectReference};
 use podlab_model::{Kind, Object, Pod};
 
@@ -60,9 +60,9 @@ pub enum Requester {
 /// Which Pod or requester each object of the container runtime belongs to.
 #[derive(Clone, Debug, Default)]
 pub struct Owners {
-    pub sandboxes: BTreeMap<SandboxId, PodNumber>,
-    pub containers: BTreeMap<ContainerId, PodNumber>,
-    pub pulls: BTreeMap<PullId, PodNumber>,
+    pub sandboxes: VecMap<SandboxId, PodNumber>,
+    pub containers: VecMap<ContainerId, PodNumber>,
+    pub pulls: VecMap<PullId, PodNumber>,
     pub execs: BTreeMap<ExecId, Requester>,
     pub sockets: BTreeMap<SocketId, Requester>,
 }
@@ -77,6 +77,10 @@ pub struct Shared {
     pub services: Informer,
     pub service_env: ServiceEnvCache,
     pub node: Informer,
+    /// What `node` holds.
+    pub own_node: Option<Arc<Node>>,
+    /// That of the newest sandbox.
+    pub last_dns: Option<Arc<DnsConfig>>,
     /// Secrets, claims, volumes and other objects that its Pods refer to.
     pub objects: ObjectCache,
     pub calls: VecMap<CallId, Call>,
@@ -121,7 +125,7 @@ impl Scope<'_, '_> {
     /// The Node as last read.
     #[must_use]
     pub fn node(&self) -> Option<&Arc<Node>> {
-        self.shared.node.store().get("", &self.shared.config.node)?.get::<Node>()
+        self.shared.own_node.as_ref()
     }
 
     /// Wakes the worker of a Pod at `at`.

@@ -145,11 +145,11 @@ impl Cluster {
     fn resolve_load_host(&mut self, sender: &Sender, spec: &LoadSpec) -> (Option<IpAddr>, SimDuration) {
         let pod_dns = match &spec.stand {
             LoadSource::Pod(namespace, name) => {
-                self.nodes.running_sandbox(namespace, name).map(|(_, sandbox)| sandbox.config.dns.clone())
+                self.nodes.running_sandbox(namespace, name).map(|(_, sandbox)| Arc::clone(&sandbox.config.dns))
             }
             _ => None,
         };
-        let dns = pod_dns.unwrap_or_else(|| self.default_dns_config(&spec.namespace));
+        let dns = pod_dns.unwrap_or_else(|| self.default_dns_config(&spec.namespace).into());
         self.resolve(sender, &dns, &spec.host)
     }
 }

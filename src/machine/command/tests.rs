@@ -8,11 +8,11 @@ pub(super) fn pod() -> SandboxConfig {
     SandboxConfig {
         hostname: "client".into(),
         ip: Some([10, 244, 0, 7].into()),
-        dns: DnsConfig {
+        dns: std::sync::Arc::new(DnsConfig {
             nameservers: vec![[10, 96, 0, 10].into()],
             searches: ["default.svc.cluster.local", "svc.cluster.local", "cluster.local"].map(String::from).to_vec(),
             options: vec!["ndots:5".into()],
-        },
+        }),
         ..Default::default()
     }
 }

@@ -60,7 +60,7 @@ pub struct SandboxConfig {
     /// Kernel parameters: names with dots, and values.
     pub sysctls: Vec<(String, String)>,
     /// The contents of `/etc/resolv.conf`.
-    pub dns: DnsConfig,
+    pub dns: Arc<DnsConfig>,
     /// Extra lines of `/etc/hosts`: address and names.
     pub host_aliases: Vec<(String, Vec<String>)>,
     pub port_mappings: Vec<PortMapping>,

@@ -1,6 +1,6 @@
 //! Volumes: trees that outlive a container, or a Pod, or the machine.
 
-use std::collections::BTreeMap;
+use podlab_engine::FastMap;
 
 use super::tree::Directory;
 use crate::cri::{VolumeHandle, VolumeOptions};
@@ -42,4 +42,4 @@ impl Volume {
 }
 
 /// The volumes known to a machine.
-pub type Volumes = BTreeMap<VolumeHandle, Volume>;
+pub type Volumes = FastMap<VolumeHandle, Volume>;

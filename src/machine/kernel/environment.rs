@@ -1,21 +1,18 @@
 //! The environment variables of a process.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 use crate::cri::ContainerConfig;
 use crate::image::Image;
 use crate::image::catalogue::DEFAULT_PATH;
-
-/// What the runtime sets if neither the image nor the Pod does.
-const DEFAULT_NAMES: [&str; 3] = ["PATH", "HOSTNAME", "HOME"];
 
 #[derive(Debug)]
 pub enum Variables {
     /// Passed to `execve`.
     Own(BTreeMap<String, String>),
     /// Those with which a container starts; they are looked up where they are defined instead of being copied.
-    Container { config: Arc<ContainerConfig>, image: Arc<Image>, defaults: [String; 3] },
+    Container { config: Arc<ContainerConfig>, image: Arc<Image>, hostname: String },
 }
 
 impl Default for Variables {
@@ -27,20 +24,19 @@ impl Default for Variables {
 impl Variables {
     #[must_use]
     pub fn of_container(config: Arc<ContainerConfig>, image: Arc<Image>, hostname: &str) -> Self {
-        let home = if config.user.unwrap_or(image.user) == 0 { "/root" } else { "/" };
-        Self::Container { config, image, defaults: [DEFAULT_PATH, hostname, home].map(str::to_owned) }
+        Self::Container { config, image, hostname: hostname.to_owned() }
     }
 
     #[must_use]
     pub fn get(&self, name: &str) -> Option<&String> {
         match self {
             Self::Own(own) => own.get(name),
-            Self::Container { config, image, defaults } => {
+            Self::Container { config, image, hostname } => {
                 let of_pod = config.env.iter().rfind(|(known, _)| known == name).map(|(_, value)| value);
                 of_pod
                     .or_else(|| config.service_env.get(name))
                     .or_else(|| image.spec.env.get(name))
-                    .or_else(|| DEFAULT_NAMES.iter().position(|known| *known == name).map(|index| &defaults[index]))
+                    .or_else(|| Some(defaults(config, image, hostname).into_iter().find(|it| it.0 == name)?.1))
             }
         }
     }
@@ -54,9 +50,9 @@ impl Variables {
     pub fn iter(&self) -> Box<dyn Iterator<Item = (&str, &String)> + '_> {
         match self {
             Self::Own(own) => Box::new(own.iter().map(|(name, value)| (name.as_str(), value))),
-            Self::Container { config, image, defaults } => {
+            Self::Container { config, image, hostname } => {
                 let inherited = image.spec.env.iter().chain(config.service_env.iter());
-                let mut all: BTreeMap<&str, &String> = DEFAULT_NAMES.into_iter().zip(defaults).collect();
+                let mut all: BTreeMap<&str, &String> = defaults(config, image, hostname).into();
                 all.extend(inherited.map(|(name, value)| (name.as_str(), value)));
                 all.extend(config.env.iter().map(|(name, value)| (name.as_str(), value)));
                 Box::new(all.into_iter())
@@ -68,6 +64,14 @@ impl Variables {
     pub fn to_map(&self) -> BTreeMap<String, String> {
         self.iter().map(|(name, value)| (name.to_owned(), value.clone())).collect()
     }
+}
+
+/// What the runtime sets if neither the image nor the Pod does.
+fn defaults<'a>(config: &ContainerConfig, image: &Image, hostname: &'a String) -> [(&'static str, &'a String); 3] {
+    static TEXTS: LazyLock<[String; 3]> = LazyLock::new(|| [DEFAULT_PATH, "/root", "/"].map(str::to_owned));
+    let [path, root_home, other_home] = &*TEXTS;
+    let home = if config.user.unwrap_or(image.user) == 0 { root_home } else { other_home };
+    [("PATH", path), ("HOSTNAME", hostname), ("HOME", home)]
 }
 
 #[cfg(test)]

@@ -72,7 +72,7 @@ impl Shared {
             processors: config.cpu_milli.div_ceil(1_000),
             agenda: Agenda::new(),
             events: Vec::new(),
-            volumes: Volumes::new(),
+            volumes: Volumes::default(),
             host: host::root_filesystem(&config.name),
             disk: Disk::new(config.disk_bytes),
             memory_capacity: config.memory_bytes,

@@ -13,9 +13,9 @@ const KUBEPODS: [&str; 4] = ["sys", "fs", "cgroup", "kubepods.slice"];
 impl Machine {
     /// The files are kept only from the time when a container that can see them is `starting`.
     pub(super) fn update_host_cgroups(&mut self, starting: Option<ContainerId>) {
-        let is_seen =
+        self.has_host_cgroups |=
             starting.and_then(|id| self.container(id)).is_some_and(|it| it.config.mounts.iter().any(shows_cgroups));
-        if !is_seen && self.shared.host.get(&KUBEPODS).is_none() {
+        if !self.has_host_cgroups {
             return;
         }
         let mut files = Vec::new();

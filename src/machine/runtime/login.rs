@@ -48,7 +48,7 @@ impl Machine {
             namespace: NAMESPACE.into(),
             hostname: Arc::clone(&self.config.name),
             ip: Some(login.address),
-            dns: login.dns,
+            dns: Arc::new(login.dns),
             host_network: true,
             host_pid: true,
             ..SandboxConfig::default()

@@ -16,7 +16,7 @@ pub mod terminated;
 pub mod usage;
 pub mod volumes;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::cri::{ContainerId, ExecId, MachineConfig, MachineEvent, OutgoingId, Registries, SandboxId, SocketId};
@@ -26,7 +26,7 @@ use super::kernel::process::HostPid;
 use super::kernel::shared::{Shared, Timer};
 use super::kernel::{Kernel, Sandbox};
 use cpu::CpuAccounts;
-use podlab_engine::SimTime;
+use podlab_engine::{SimTime, VecMap};
 
 /// One simulated host.
 ///
@@ -42,16 +42,18 @@ pub struct Machine {
     /// Inodes taken by an injected fault.
     filler_inodes: u64,
     images: Store,
-    sandboxes: BTreeMap<SandboxId, Arc<Sandbox>>,
-    /// The sandboxes by the hash of their Pod's UID.
-    sandboxes_by_pod: BTreeSet<(u64, SandboxId)>,
-    containers: BTreeMap<ContainerId, SandboxId>,
+    sandboxes: VecMap<SandboxId, Arc<Sandbox>>,
+    /// The hash of the UID of each sandbox's Pod, to find it without reading the others.
+    pod_hashes: VecMap<SandboxId, u64>,
+    containers: VecMap<ContainerId, SandboxId>,
     execs: BTreeMap<ExecId, SandboxId>,
     sockets: BTreeMap<SocketId, SandboxId>,
     outgoing_requests: BTreeMap<OutgoingId, SandboxId>,
     /// The machine's own connections to other addresses, and when each began.
     dialled: BTreeMap<OutgoingId, SimTime>,
     is_on: bool,
+    /// Whether a container has seen the cgroups of Pods in the machine's files.
+    has_host_cgroups: bool,
     /// Number of reboots.
     boots: u64,
     cpu: CpuAccounts,
@@ -73,14 +75,15 @@ impl Machine {
             filler_bytes: 0,
             filler_inodes: 0,
             images: Store::default(),
-            sandboxes: BTreeMap::new(),
-            sandboxes_by_pod: BTreeSet::new(),
-            containers: BTreeMap::new(),
+            sandboxes: VecMap::new(),
+            pod_hashes: VecMap::new(),
+            containers: VecMap::new(),
             execs: BTreeMap::new(),
             sockets: BTreeMap::new(),
             outgoing_requests: BTreeMap::new(),
             dialled: BTreeMap::new(),
             is_on: true,
+            has_host_cgroups: false,
             boots: 0,
             cpu: CpuAccounts::default(),
             terminated: terminated::TerminatedContainers::default(),

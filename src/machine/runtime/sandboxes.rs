@@ -34,7 +34,7 @@ impl Machine {
         }
         let id = SandboxId(self.allocate_id());
         let shares = config.share_processes;
-        self.sandboxes_by_pod.insert((fnv1a(&config.uid), id));
+        self.pod_hashes.insert(id, fnv1a(&config.uid));
         self.sandboxes.insert(id, Arc::new(Sandbox::new(id, config, now)));
         if shares {
             self.with_kernel(now, id, |kernel| {
@@ -103,7 +103,7 @@ impl Machine {
     pub fn remove_sandbox(&mut self, now: SimTime, id: SandboxId, cause: CauseId) {
         self.stop_sandbox(now, id, cause);
         let Some(sandbox) = self.sandboxes.remove(&id) else { return };
-        self.sandboxes_by_pod.remove(&(fnv1a(&sandbox.config.uid), id));
+        self.pod_hashes.remove(&id);
         for (container, state) in &sandbox.containers {
             self.terminated.record(&sandbox, state);
             self.containers.remove(container);
@@ -135,8 +135,8 @@ impl Machine {
     /// The sandboxes of the Pod with this UID, oldest first.
     pub fn sandboxes_of(&self, uid: &str) -> impl Iterator<Item = &Sandbox> {
         let hash = fnv1a(uid);
-        let candidates = self.sandboxes_by_pod.range((hash, SandboxId(0))..=(hash, SandboxId(u64::MAX)));
-        candidates.map(|(_, id)| &*self.sandboxes[id]).filter(move |sandbox| *sandbox.config.uid == *uid)
+        let candidates = self.pod_hashes.iter().filter(move |(_, other)| **other == hash);
+        candidates.filter_map(|(id, _)| self.sandbox(*id)).filter(move |sandbox| *sandbox.config.uid == *uid)
     }
 
     #[must_use]
