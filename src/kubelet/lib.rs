@@ -44,6 +44,7 @@ pub mod kubelet;
 mod machine_info;
 pub mod manifests;
 pub mod mounts;
+mod node_conditions;
 pub mod node_lease;
 pub mod node_shutdown;
 pub mod node_status;

@@ -8,11 +8,12 @@ use std::sync::Arc;
 use podlab_client::{Body, EventType, Outcome, Payload, Reason, Subresource, Timer, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::core::{DaemonEndpoint, Node, NodeAddress, NodeCondition, NodeDaemonEndpoints, NodeSpec, NodeStatus};
-use podlab_model::metav1::WireQuantity;
+use podlab_model::metav1::{Time, WireQuantity};
 use podlab_model::{Kind, Object, time};
 
 use super::extended_resources::with_extended;
 use super::machine_info::{images, info};
+use super::node_conditions::{self, ObservedCondition};
 use super::shared::{Call, Scope, Shared, purpose};
 
 /// How long to wait after a failed registration. Upstream it doubles from 200 ms to 7 s (`registerWithAPIServer`).
@@ -22,7 +23,6 @@ const KUBELET_PORT: i32 = 10250;
 /// Features that the scheduler must know about. Source: `component-helpers/nodedeclaredfeatures`.
 const FEATURES: [&str; 1] = ["RestartAllContainersOnContainerExits"];
 const MANAGED_ATTACH: &str = "volumes.kubernetes.io/controller-managed-attach-detach";
-const CNI_UNINITIALISED: &str = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized";
 
 /// Registers the Node and reports its status.
 #[derive(Clone, Debug, Default)]
@@ -36,12 +36,6 @@ pub struct NodeStatusReporter {
     images: usize,
     /// For the attach/detach controller.
     volumes_in_use: Vec<String>,
-}
-
-/// The network error of the node, if its plugin is not ready.
-#[must_use]
-pub fn network_error(shared: &Shared) -> Option<String> {
-    (shared.network.is_missing || !shared.ipam.has_range()).then(|| CNI_UNINITIALISED.to_owned())
 }
 
 impl NodeStatusReporter {
@@ -162,14 +156,13 @@ impl NodeStatusReporter {
 
     /// Whether only the heartbeats would differ. The fields that are not compared stay as long as the kubelet runs.
     fn is_current(&self, status: &NodeStatus, scope: &Scope<'_, '_>) -> bool {
-        let mut conditions = self.conditions(scope);
-        for (new, old) in conditions.iter_mut().zip(status.conditions.iter().flatten()) {
-            new.last_heartbeat_time.clone_from(&old.last_heartbeat_time);
-        }
+        let is_same = |(new, old): (&ObservedCondition, &NodeCondition)| {
+            new.matches(old) && old.last_transition_time == Some(self.transition_time(new, scope))
+        };
         let has_amounts = |reported: &Option<BTreeMap<String, WireQuantity>>, own| {
             reported.iter().flatten().map(|(name, amount)| (name, &amount.0)).eq(with_extended(own, scope).iter())
         };
-        status.conditions == Some(conditions)
+        node_conditions::observe(scope).iter().zip(status.conditions.iter().flatten()).all(is_same)
             && has_amounts(&status.capacity, &scope.shared.config.capacity)
             && has_amounts(&status.allocatable, &scope.shared.config.allocatable)
             && status.images == images(scope.machine)
@@ -265,61 +258,27 @@ impl NodeStatusReporter {
     }
 
     fn conditions(&self, scope: &Scope<'_, '_>) -> Vec<NodeCondition> {
-        let pressure = |is_true: bool, good: (&'static str, &'static str), bad: (&'static str, &'static str)| {
-            let (reason, message) = if is_true { bad } else { good };
-            (is_true, reason, message.to_owned())
+        let condition = |observed: ObservedCondition| NodeCondition {
+            last_heartbeat_time: Some(time::time(scope.ctx.now)),
+            last_transition_time: Some(self.transition_time(&observed, scope)),
+            type_: observed.type_.to_owned(),
+            status: observed.status.to_owned(),
+            reason: Some(observed.reason.to_owned()),
+            message: Some(observed.message.into_owned()),
         };
-        let short = scope.shared.pressure;
-        let rows = [
-            (
-                "MemoryPressure",
-                pressure(
-                    short.memory,
-                    ("KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
-                    ("KubeletHasInsufficientMemory", "kubelet has insufficient memory available"),
-                ),
-            ),
-            (
-                "DiskPressure",
-                pressure(
-                    short.disk,
-                    ("KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
-                    ("KubeletHasDiskPressure", "kubelet has disk pressure"),
-                ),
-            ),
-            (
-                "PIDPressure",
-                pressure(
-                    short.pids,
-                    ("KubeletHasSufficientPID", "kubelet has sufficient PID available"),
-                    ("KubeletHasInsufficientPID", "kubelet has insufficient PID available"),
-                ),
-            ),
-            ("Ready", ready(scope)),
-        ];
-        rows.into_iter().map(|(type_, verdict)| self.condition(type_, verdict, scope)).collect()
+        node_conditions::observe(scope).map(condition).into()
     }
 
-    fn condition(&self, type_: &str, verdict: (bool, &str, String), scope: &Scope<'_, '_>) -> NodeCondition {
-        let (is_true, reason, message) = verdict;
-        let status = if is_true { "True" } else { "False" };
+    fn transition_time(&self, observed: &ObservedCondition, scope: &Scope<'_, '_>) -> Time {
         // The node controller may have changed the condition, so the API takes precedence.
         let known = scope.node().and_then(|node| node.status.as_ref()).and_then(|status| status.conditions.as_ref());
         let reported_status = self.reported.as_ref().and_then(|status| status.conditions.as_ref());
-        let is_same = |before: &&NodeCondition| before.type_ == type_ && before.status == status;
+        let is_same = |before: &&NodeCondition| before.type_ == observed.type_ && before.status == observed.status;
         let before = known.or(reported_status).and_then(|all| all.iter().find(is_same));
         // The informer lags one report behind: with its time, two reports would undo each other for ever.
         let reported = reported_status.and_then(|all| all.iter().find(is_same));
         let since = before.and_then(|before| reported.unwrap_or(before).last_transition_time.clone());
-        let now = Some(time::time(scope.ctx.now));
-        NodeCondition {
-            type_: type_.to_owned(),
-            status: status.to_owned(),
-            reason: Some(reason.to_owned()),
-            message: Some(message),
-            last_heartbeat_time: now.clone(),
-            last_transition_time: since.or(now),
-        }
+        since.unwrap_or_else(|| time::time(scope.ctx.now))
     }
 
     pub fn on_node(&mut self, node: Option<&Arc<Node>>, scope: &mut Scope<'_, '_>) {
@@ -343,20 +302,4 @@ fn set_pod_range(node: &Node, shared: &mut Shared) {
     if let Some(range) = node.spec.as_ref().and_then(|spec| spec.pod_cidr.as_deref()) {
         shared.ipam.set_range(range);
     }
-}
-
-fn ready(scope: &Scope<'_, '_>) -> (bool, &'static str, String) {
-    let mut errors = Vec::new();
-    if !scope.machine.is_on() {
-        errors.push("container runtime is down".to_owned());
-    }
-    errors.extend(network_error(scope.shared));
-    if scope.shared.is_shutting_down {
-        errors.push("node is shutting down".to_owned());
-    }
-    if errors.is_empty() {
-        return (true, "KubeletReady", "kubelet is posting ready status".to_owned());
-    }
-    let text = if errors.len() > 1 { format!("[{}]", errors.join(", ")) } else { errors.concat() };
-    (false, "KubeletNotReady", text)
 }

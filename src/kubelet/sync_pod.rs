@@ -68,7 +68,7 @@ impl PodWorker {
         if self.is_host_network() {
             return None;
         }
-        super::node_status::network_error(scope.shared)
+        super::node_conditions::network_error(scope.shared)
     }
 
     /// Creates the mirror Pod of a static Pod if it does not exist.

@@ -1,0 +1,81 @@
+//! The conditions of a Node as its kubelet sees them now.
+//!
+//! Models `pkg/kubelet/nodestatus/setters.go`.
+
+use std::borrow::Cow;
+
+use podlab_model::core::NodeCondition;
+
+use super::shared::{Scope, Shared};
+
+const CNI_UNINITIALISED: &str = "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized";
+
+/// A condition without its times.
+pub(super) struct ObservedCondition {
+    pub(super) type_: &'static str,
+    pub(super) status: &'static str,
+    pub(super) reason: &'static str,
+    pub(super) message: Cow<'static, str>,
+}
+
+impl ObservedCondition {
+    pub(super) fn matches(&self, reported: &NodeCondition) -> bool {
+        reported.type_ == self.type_
+            && reported.status == self.status
+            && reported.reason.as_deref() == Some(self.reason)
+            && reported.message.as_deref() == Some(&self.message)
+    }
+}
+
+/// In the order of the status.
+pub(super) fn observe(scope: &Scope<'_, '_>) -> [ObservedCondition; 4] {
+    let pressure = |type_, is_short: bool, good: (&'static str, &'static str), bad| {
+        let (status, (reason, message)) = if is_short { ("True", bad) } else { ("False", good) };
+        ObservedCondition { type_, status, reason, message: message.into() }
+    };
+    let short = scope.shared.pressure;
+    [
+        pressure(
+            "MemoryPressure",
+            short.memory,
+            ("KubeletHasSufficientMemory", "kubelet has sufficient memory available"),
+            ("KubeletHasInsufficientMemory", "kubelet has insufficient memory available"),
+        ),
+        pressure(
+            "DiskPressure",
+            short.disk,
+            ("KubeletHasNoDiskPressure", "kubelet has no disk pressure"),
+            ("KubeletHasDiskPressure", "kubelet has disk pressure"),
+        ),
+        pressure(
+            "PIDPressure",
+            short.pids,
+            ("KubeletHasSufficientPID", "kubelet has sufficient PID available"),
+            ("KubeletHasInsufficientPID", "kubelet has insufficient PID available"),
+        ),
+        ready(scope),
+    ]
+}
+
+fn ready(scope: &Scope<'_, '_>) -> ObservedCondition {
+    let mut errors = Vec::new();
+    if !scope.machine.is_on() {
+        errors.push("container runtime is down".to_owned());
+    }
+    errors.extend(network_error(scope.shared));
+    if scope.shared.is_shutting_down {
+        errors.push("node is shutting down".to_owned());
+    }
+    let (status, reason, message) = match errors.len() {
+        0 => ("True", "KubeletReady", "kubelet is posting ready status".into()),
+        1 => ("False", "KubeletNotReady", errors.concat().into()),
+        _ => ("False", "KubeletNotReady", format!("[{}]", errors.join(", ")).into()),
+    };
+    ObservedCondition { type_: "Ready", status, reason, message }
+}
+
+/// The network error of the node, if its plugin is not ready.
+#[must_use]
+pub(super) fn network_error(shared: &Shared) -> Option<String> {
+    (shared.network.is_missing || !shared.ipam.has_range()).then(|| CNI_UNINITIALISED.to_owned())
+}
