@@ -243,6 +243,11 @@ fn is_of(slice: &EndpointSlice, service: &str) -> bool {
 
 /// Enqueues the Services whose selector matches the Pod before or after the change.
 pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
+    let mut services =
+        caches.list::<Service>(delta.object().namespace()).filter(|it| selector(it).is_some()).peekable();
+    if services.peek().is_none() {
+        return;
+    }
     let (old, new) = (delta.old.as_ref().and_then(Pod::of), delta.new.as_ref().and_then(Pod::of));
     if let (Some(old), Some(new)) = (old, new)
         && !endpoint::differs(old, new)
@@ -250,7 +255,7 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     {
         return;
     }
-    for service in caches.list::<Service>(delta.object().namespace()) {
+    for service in services {
         let Some(selector) = selector(service) else { continue };
         let matches = |pod: Option<&Arc<Pod>>| pod.is_some_and(|pod| selects(selector, pod.metadata.label_map()));
         if matches(old) || matches(new) {
