@@ -157,6 +157,5 @@ fn has_selector(pod: &PodInfo) -> bool {
 }
 
 fn selector_matches(pod: &PodInfo, node: &NodeInfo) -> bool {
-    let labels = node.labels();
-    pod.pod.spec.node_selector.iter().flatten().all(|(key, value)| labels.get(key) == Some(value))
+    pod.pod.spec.node_selector.iter().flatten().all(|(key, value)| node.labels().get(key) == Some(value))
 }

@@ -125,9 +125,9 @@ impl Enqueue for PodTopologySpread {
 fn includes(constraint: &Constraint, pod: &PodInfo, node: &NodeInfo) -> bool {
     let tolerations = pod.pod.spec.tolerations.as_deref().unwrap_or_default();
     let repels = |effect: &str| matches!(effect, "NoSchedule" | "NoExecute");
-    let mut taints = node.taints().iter().filter(|taint| repels(&taint.effect));
+    let taints = || node.taints().iter().filter(|taint| repels(&taint.effect));
     (!constraint.honors_affinity || node_affinity::fits(pod, node))
-        && (!constraint.honors_taints || taints.all(|taint| is_tolerated(tolerations, taint)))
+        && (!constraint.honors_taints || taints().all(|taint| is_tolerated(tolerations, taint)))
 }
 
 /// Whether a node has the label of every constraint.
