@@ -342,9 +342,12 @@ fn signing_key(spec: &ClusterSpec, seed: Seed) -> Key {
     spec.signing_key.clone().unwrap_or_else(|| Key::new(seed.stream("service account signing key").uuid().as_bytes()))
 }
 
+pub(crate) fn manager_options(spec: &ClusterSpec) -> podlab_controllers::Options {
+    podlab_controllers::Options::for_nodes(spec.worker_count() as usize + spec.control_planes as usize)
+}
+
 fn new_manager(spec: &ClusterSpec, seed: Seed) -> ControllerManager {
-    let worker_count = spec.worker_count() as usize;
-    let mut options = podlab_controllers::Options::for_nodes(worker_count + spec.control_planes as usize);
+    let mut options = manager_options(spec);
     options.root_ca = ROOT_CA.into();
     options.signing_key = signing_key(spec, seed);
     let mut controllers = podlab_controllers::all(&options);

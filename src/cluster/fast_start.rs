@@ -1,18 +1,22 @@
 //! A fast start reaches a settled cluster without simulating the way there in detail.
 //!
 //! All components run, so any workload ends as it would otherwise. They leave out what only shows in passing: Normal Events,
-//! the trace, the statuses of a Pod before its first container, and the time that scheduling, pulls and starts take. They ask
-//! [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
+//! the trace, the states of a Node before it has its addresses, the statuses of a Pod before its first container, and the time
+//! that scheduling, pulls and starts take. They ask [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
 
 use std::collections::BTreeMap;
 
 use podlab_apiserver::{CallId, WatchEvent};
 use podlab_client::Incoming;
+use podlab_controllers::node_ipam::CidrSet;
+use podlab_controllers::ttl::TtlController;
 use podlab_engine::trace::Recording;
 use podlab_engine::{CauseId, SimDuration};
+use podlab_kubelet::NodePreset;
 use podlab_model::Kind;
 
 use crate::actor::{ActorId, Role};
+use crate::boot::manager_options;
 use crate::signal::Signal;
 use crate::state::Cluster;
 
@@ -34,10 +38,25 @@ impl Cluster {
         self.fast_start.cause = self.record(CauseId::NONE, "podlab", "set up", "", text);
         let recording = self.trace.set_recording(Recording::Off);
         self.set_fast_start(true);
+        if self.steps == 0 {
+            self.preset_nodes();
+        }
         let result = setup(self);
         self.set_fast_start(false);
         self.trace.set_recording(recording);
         result
+    }
+
+    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves four of the six writes of its Node.
+    fn preset_nodes(&mut self) {
+        let options = manager_options(&self.spec);
+        let mut ranges = CidrSet::new(options.cluster_cidr, options.node_mask);
+        let annotation = TtlController::annotation_for(self.nodes.indices().count());
+        for index in self.nodes.indices() {
+            let Some(range) = ranges.allocate_next() else { return };
+            let preset = NodePreset { pod_cidr: ranges.cidr(range), annotation: annotation.clone() };
+            self.nodes[index].kubelet.set_node_preset(preset);
+        }
     }
 
     fn set_fast_start(&mut self, is_on: bool) {

@@ -68,6 +68,13 @@ impl Controller for TtlController {
 }
 
 impl TtlController {
+    /// The annotation of each node, once the controller has seen this many.
+    #[must_use]
+    pub fn annotation_for(nodes: usize) -> (&'static str, String) {
+        let step = STEPS.iter().take_while(|(_, most, _)| nodes > *most).count();
+        (ANNOTATION, Self { nodes, step }.seconds())
+    }
+
     fn seconds(&self) -> String {
         STEPS.get(self.step).map_or(0, |(.., seconds)| *seconds).to_string()
     }

@@ -22,7 +22,7 @@ use super::ipam::Ipam;
 use super::manifests::Manifests;
 use super::node_lease::NodeLease;
 use super::node_shutdown::NodeShutdown;
-use super::node_status::NodeStatusReporter;
+use super::node_status::{NodePreset, NodeStatusReporter};
 use super::object_cache::ObjectCache;
 use super::pleg::Pleg;
 use super::pod_worker::{PodWorker, Source, Workers};
@@ -106,6 +106,11 @@ impl Kubelet {
 
     pub fn workers(&self) -> impl Iterator<Item = &PodWorker> {
         self.workers.values().map(Arc::as_ref)
+    }
+
+    /// For a kubelet that has not started, and whose Node does not exist.
+    pub fn set_node_preset(&mut self, preset: NodePreset) {
+        self.node_status.set_preset(preset);
     }
 
     /// Starts the process. It remembers nothing: containers that still run are adopted when their Pod is read.

@@ -82,4 +82,5 @@ pub use config::{Delays, KubeletConfig, Limits, NodeInfo, NodeNetwork};
 pub use configuration::KubeletConfiguration;
 pub use host::Host;
 pub use kubelet::Kubelet;
+pub use node_status::NodePreset;
 pub use streams::{StreamId, StreamInput};

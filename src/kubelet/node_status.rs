@@ -36,9 +36,22 @@ pub struct NodeStatusReporter {
     images: usize,
     /// For the attach/detach controller.
     volumes_in_use: Vec<String>,
+    /// Until the Node is registered.
+    preset: Option<Box<NodePreset>>,
+}
+
+/// What controllers would write to a new Node. In a fast start the Node is registered with it.
+#[derive(Clone, Debug)]
+pub struct NodePreset {
+    pub pod_cidr: String,
+    pub annotation: (&'static str, String),
 }
 
 impl NodeStatusReporter {
+    pub fn set_preset(&mut self, preset: NodePreset) {
+        self.preset = Some(Box::new(preset));
+    }
+
     pub fn start(&mut self, scope: &mut Scope<'_, '_>) {
         if !scope.ctx.is_fast_start() {
             scope.node_event(EventType::Normal, "Starting", "Starting kubelet.");
@@ -58,7 +71,13 @@ impl NodeStatusReporter {
     }
 
     fn register(&mut self, scope: &mut Scope<'_, '_>) {
+        if let Some(preset) = &self.preset {
+            scope.shared.ipam.set_range(&preset.pod_cidr);
+        }
         let node = self.initial_node(scope);
+        if self.preset.is_some() {
+            self.reported = node.status.clone().map(Arc::new);
+        }
         let request = scope.ctx.request_with(Verb::Create, node);
         self.send(request, scope);
     }
@@ -76,7 +95,7 @@ impl NodeStatusReporter {
                 if let Payload::Object(object) = &response.payload
                     && let Some(node) = object.get::<Node>()
                 {
-                    self.is_registered = true;
+                    (self.is_registered, self.preset) = (true, None);
                     set_pod_range(node, scope.shared);
                 }
                 self.report(scope);
@@ -220,9 +239,14 @@ impl NodeStatusReporter {
         let mut node = Node::default();
         node.metadata.name = Some(config.node.to_string());
         node.metadata.labels = Some(labels);
-        node.metadata.annotations = Some(BTreeMap::from([(MANAGED_ATTACH.to_owned(), "true".to_owned())]));
+        let mut annotations = BTreeMap::from([(MANAGED_ATTACH.to_owned(), "true".to_owned())]);
         let taints = Some(config.taints.clone()).filter(|taints| !taints.is_empty());
-        node.spec = Some(NodeSpec { taints, ..NodeSpec::default() });
+        let mut spec = NodeSpec { taints, ..NodeSpec::default() };
+        if let Some(NodePreset { pod_cidr, annotation: (key, value) }) = self.preset.as_deref() {
+            annotations.insert((*key).to_owned(), value.clone());
+            (spec.pod_cidr, spec.pod_cidrs) = (Some(pod_cidr.clone()), Some(vec![pod_cidr.clone()]));
+        }
+        (node.metadata.annotations, node.spec) = (Some(annotations), Some(spec));
         node.status = Some(self.status(scope));
         node
     }

@@ -1,6 +1,6 @@
 //! `fastStart` reaches the cluster that the ordinary start reaches.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use podlab::cluster::Cluster;
 use podlab::engine::SimDuration;
@@ -38,7 +38,8 @@ fn essence(cluster: &Cluster, object: &Object) -> String {
         }
         Object::Node(node) => {
             let taints: Vec<_> = node.taints().iter().map(|taint| &taint.key).collect();
-            json!([node.is_ready(), taints, node.metadata.labels, value["status"]["allocatable"]])
+            let (meta, has_range) = (&node.metadata, value["spec"]["podCIDR"].is_string());
+            json!([node.is_ready(), taints, meta.labels, meta.annotations, has_range, value["status"]["allocatable"]])
         }
         Object::Deployment(_) | Object::ReplicaSet(_) | Object::StatefulSet(_) | Object::DaemonSet(_) => {
             json!([value["status"]["replicas"], value["status"]["observedGeneration"], value["spec"]])
@@ -68,6 +69,29 @@ fn every_lesson_settles_the_same_with_a_fast_start() {
         differences.extend(surplus.iter().map(|(text, count)| format!("{} {count:+} {text:.130}", scenario.name())));
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
+}
+
+#[test]
+fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one() {
+    // Above a hundred nodes the TTL is no longer 0.
+    let scenario = bench::scenario(120, 1, 0).unwrap();
+    let (ordinary, fast) = (settled(&scenario, false), settled(&scenario, true));
+    let values = |cluster: &Cluster, field: &str| {
+        let output = kubectl(&mut cluster.clone(), &format!("get nodes --no-headers -o 'custom-columns=F:{field}'"));
+        output.lines().map(str::to_owned).collect::<BTreeSet<_>>()
+    };
+    assert_eq!(values(&fast, ".spec.podCIDR").len(), 120);
+    for field in [".spec.podCIDRs", ".metadata.annotations", ".spec.taints"] {
+        assert_eq!(values(&fast, field), values(&ordinary, field));
+    }
+}
+
+#[test]
+fn a_node_of_a_fast_start_is_written_only_to_register_it_and_to_remove_its_taint() {
+    let cluster = settled(&bench::scenario(30, 1, 0).unwrap(), true);
+    let nodes = podlab::etcd::KeyRange::prefix("/registry/minions/");
+    let versions: Vec<_> = cluster.store().unwrap().iter(&nodes).map(|entry| entry.version).collect();
+    assert_eq!(versions, [2; 30]);
 }
 
 #[test]
