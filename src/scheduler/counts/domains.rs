@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use podlab_engine::FastMap;
+
 use crate::snapshot::Snapshot;
 
 /// The domains of one topology key.
@@ -24,7 +26,7 @@ pub struct Topologies {
 
 impl Domains {
     fn of(key: &str, snapshot: &Snapshot) -> Self {
-        let mut numbers: BTreeMap<&str, u32> = BTreeMap::new();
+        let mut numbers: FastMap<&str, u32> = FastMap::default();
         let mut by_node = Vec::with_capacity(snapshot.len());
         for node in snapshot.nodes() {
             let number = node.labels().get(key).map(|value| {

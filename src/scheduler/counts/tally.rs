@@ -29,6 +29,11 @@ pub trait Counter {
         let _ = (entry, node);
         true
     }
+
+    /// Whether [`Self::is_eligible`] depends on taints. Then every cordon needs a new count.
+    fn reads_taints(&self) -> bool {
+        false
+    }
 }
 
 /// The topology keys of a tally, one per entry.
@@ -70,7 +75,7 @@ pub struct Tallies {
     /// Indexed by the number of the demand.
     known: Vec<Option<KnownWeights>>,
     position: u64,
-    epochs: Option<(u64, u64)>,
+    epochs: Option<[u64; 3]>,
 }
 
 impl Tally {
@@ -131,7 +136,8 @@ impl Tallies {
 
     /// Applies the changes since the last call. The counter must be the same every time.
     pub fn update(&mut self, snapshot: &Snapshot, topologies: &mut Topologies, counter: &dyn Counter) {
-        let epochs = Some((snapshot.topology_epoch(), snapshot.namespaces.epoch));
+        let taint_epoch = if counter.reads_taints() { snapshot.taint_epoch() } else { 0 };
+        let epochs = Some([snapshot.topology_epoch(), snapshot.namespaces.epoch, taint_epoch]);
         let changes = snapshot.changes();
         let since = changes.since(self.position).filter(|_| self.epochs == epochs);
         match since {

@@ -15,6 +15,7 @@ use std::sync::Arc;
 
 use podlab_engine::FastMap;
 use podlab_model::core::Node;
+use podlab_model::node::NodeExt;
 use podlab_model::{Meta, Resource, Resources};
 
 use super::budgets::Budgets;
@@ -43,6 +44,7 @@ pub struct Snapshot {
     next_sequence: u64,
     order_epoch: u64,
     topology_epoch: u64,
+    taint_epoch: u64,
     nominated: Nominations,
     changes: Changes,
     /// The number of Pods with any affinity or anti-affinity terms.
@@ -113,10 +115,16 @@ impl Snapshot {
         self.order_epoch
     }
 
-    /// Increases when the search order, labels or taints change.
+    /// Increases when the search order or labels change.
     #[must_use]
     pub fn topology_epoch(&self) -> u64 {
         self.topology_epoch
+    }
+
+    /// Increases when the taints of a node change.
+    #[must_use]
+    pub fn taint_epoch(&self) -> u64 {
+        self.taint_epoch
     }
 
     #[must_use]
@@ -143,11 +151,8 @@ impl Snapshot {
         let had = std::mem::replace(&mut info.images, has);
         self.images.change(slot, &had, &info.images);
         let is_new = info.node.is_none();
-        let is_moved = info.node.as_ref().is_none_or(|old| {
-            old.metadata.labels != node.metadata.labels
-                || old.spec.as_ref().map(|spec| (&spec.taints, spec.unschedulable))
-                    != node.spec.as_ref().map(|spec| (&spec.taints, spec.unschedulable))
-        });
+        let is_moved = info.node.as_ref().is_none_or(|old| old.metadata.labels != node.metadata.labels);
+        self.taint_epoch += u64::from(info.taints() != node.taints());
         info.set_node(node);
         let zone: Arc<str> = info.zone().into();
         if is_new {

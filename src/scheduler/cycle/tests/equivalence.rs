@@ -15,6 +15,7 @@ use crate::pod_info::PodInfo;
 use crate::snapshot::Snapshot;
 use podlab_engine::{Seed, Stream};
 use podlab_model::Kind;
+use podlab_model::core::Taint;
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 const HOST: &str = "kubernetes.io/hostname";
@@ -220,6 +221,19 @@ impl World {
         assert!(!violating.is_empty(), "room could have been made on {} without breaking a budget", other.node);
     }
 
+    /// Labels stay, so only the counts that honour taints are made again.
+    fn toggle_taints_of_a_zone(&mut self) {
+        let zone = pick(&mut self.random, &["a", "b", "c"]);
+        let in_zone = self.snapshot.nodes().filter(|info| info.labels().get(ZONE).is_some_and(|it| it == zone));
+        let nodes: Vec<_> = in_zone.filter_map(|info| info.node.as_deref().cloned()).collect();
+        for mut node in nodes {
+            let taints = &mut node.spec.get_or_insert_default().taints;
+            let taint = Taint { key: "dedicated".into(), effect: "NoSchedule".into(), ..Taint::default() };
+            *taints = taints.is_none().then(|| vec![taint]);
+            self.snapshot.set_node(Arc::new(node));
+        }
+    }
+
     /// Adds, changes and removes nodes and Pods.
     fn stir(&mut self, turn: usize) {
         match turn % 13 {
@@ -227,6 +241,7 @@ impl World {
                 let changed = random_node(self.random.below(NODES as u64) as usize, &mut self.random);
                 self.snapshot.set_node(changed.object());
             }
+            4 | 7 | 9 => self.toggle_taints_of_a_zone(),
             5 => {
                 let number = self.random.below(NODES as u64);
                 let name = format!("n-{number:03}");

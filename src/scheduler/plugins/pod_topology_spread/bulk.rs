@@ -33,8 +33,8 @@ struct Counts {
     constraints: Vec<Constraint>,
     tallies: Tallies,
     present: Vec<Vec<bool>>,
-    /// The epochs of workloads and topology for `constraints`.
-    epochs: Option<(u64, u64)>,
+    /// The epochs of workloads, topology and taints for `constraints` and `present`.
+    epochs: Option<[u64; 3]>,
 }
 
 /// Counts Pods for the constraints of one Pod.
@@ -68,12 +68,17 @@ impl Counter for Spread<'_> {
         }
         (!self.requires_all || has_all_labels(self.constraints, node)) && includes(constraint, self.pod, node)
     }
+
+    fn reads_taints(&self) -> bool {
+        self.constraints.iter().any(|constraint| constraint.honors_taints)
+    }
 }
 
 impl Counts {
     /// Applies all changes. Returns `false` if there are no constraints.
     fn update(&mut self, plugin: &PodTopologySpread, is_hard: bool, context: &mut BulkContext<'_>) -> bool {
-        let epochs = Some((context.snapshot.workloads.epoch, context.snapshot.topology_epoch()));
+        let snapshot = context.snapshot;
+        let epochs = Some([snapshot.workloads.epoch, snapshot.topology_epoch(), snapshot.taint_epoch()]);
         let is_stale = self.epochs != epochs;
         if is_stale {
             self.set_constraints(plugin.constraints(context.pod, is_hard, context.snapshot));
