@@ -27,7 +27,7 @@ use super::pod_control::PodControl;
 use super::pod_template::PodTemplate;
 use flavor::Flavor;
 use pod_counts::{PodCounters, PodCounts};
-use ranking::DeletionCriterion;
+use ranking::{DeletionCriterion, Ranking};
 use status::Counts;
 
 /// The most Pods that one sync creates or deletes. Source: `replica_set.go`, `BurstReplicas`.
@@ -273,13 +273,12 @@ fn manage(
     if count == 0 {
         return plan;
     }
-    let related = related(&rs, caches);
+    let ranking = Ranking::new(active, &related(&rs, caches), count, ctx.now);
     if ctx.trace.is_recording() {
-        let who = ranking::describe(active, &related, count, ctx.now);
+        let who = ranking.describe();
         ctx.record("replicate", key.path(), format!("{present} Pods, {wanted} wanted: deleting {who}"));
     }
-    let victims = ranking::pods_to_delete(active, &related, count, ctx.now);
-    plan.stage(sync.pods.delete(&victims, DELETE, expectations, ctx))
+    plan.stage(sync.pods.delete(&ranking.victims(), DELETE, expectations, ctx))
 }
 
 /// The Pods of a ReplicaSet in the order in which they would be deleted, each with the criterion that puts it before

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use podlab_client::{Caches, Delta};
 use podlab_engine::FastMap;
 use podlab_model::apps::{ReplicaSet, ReplicaSetSpec};
+use podlab_model::selector::Labels;
 use podlab_model::{Meta, Pod, Selector};
 
 use super::status::Counts;
@@ -18,7 +19,7 @@ pub struct PodCounters(FastMap<Arc<str>, Arc<PodCounter>>);
 #[derive(Clone, Debug)]
 struct PodCounter {
     namespace: Arc<str>,
-    /// The spec of the ReplicaSet that was used; another one may have another selector or template.
+    /// The spec of the ReplicaSet that was used; another one may have another selector or other labels in its template.
     spec: Option<Arc<ReplicaSetSpec>>,
     selector: Arc<Selector>,
     /// By the name of the Pod.
@@ -73,7 +74,7 @@ impl PodCounters {
 
     /// The counts of a ReplicaSet with its selector; `None` if that is invalid.
     pub fn count(&mut self, rs: &ReplicaSet, caches: &Caches) -> Option<(PodCounts, Arc<Selector>)> {
-        let counter = match self.0.get(rs.metadata.uid()).filter(|counter| counter.has_spec_of(rs)) {
+        let counter = match self.0.get(rs.metadata.uid()).filter(|counter| counter.is_valid_for(rs)) {
             Some(counter) => Arc::clone(counter),
             None => {
                 let counter = Arc::new(PodCounter::new(rs, caches)?);
@@ -97,6 +98,10 @@ fn counts_the_same(old: &Pod, new: &Pod) -> bool {
         && old.metadata.labels == new.metadata.labels
 }
 
+fn template_labels(spec: &ReplicaSetSpec) -> Option<&Labels> {
+    spec.template.as_ref()?.metadata.as_ref()?.labels.as_ref()
+}
+
 impl PodCounter {
     fn new(rs: &ReplicaSet, caches: &Caches) -> Option<Self> {
         let namespace = rs.metadata.namespace();
@@ -113,8 +118,10 @@ impl PodCounter {
         Some(counter)
     }
 
-    fn has_spec_of(&self, rs: &ReplicaSet) -> bool {
-        self.spec.as_ref().zip(rs.spec.as_ref()).is_some_and(|(own, other)| Arc::ptr_eq(own, other) || own == other)
+    fn is_valid_for(&self, rs: &ReplicaSet) -> bool {
+        self.spec.as_ref().zip(rs.spec.as_ref()).is_some_and(|(own, other)| {
+            Arc::ptr_eq(own, other) || own.selector == other.selector && template_labels(own) == template_labels(other)
+        })
     }
 
     fn set(&mut self, pod: &Pod) {
@@ -137,8 +144,7 @@ impl Entry {
     fn of(pod: &Pod, spec: Option<&ReplicaSetSpec>, selector: &Selector) -> Self {
         let selected = selector.matches(pod.metadata.label_map());
         let active = pod.is_active();
-        let template = spec.and_then(|spec| spec.template.as_ref()?.metadata.as_ref());
-        let mut labels = template.iter().flat_map(|metadata| metadata.labels.iter().flatten());
+        let mut labels = spec.and_then(template_labels).into_iter().flatten();
         Self {
             active: active && selected,
             labeled: active && selected && labels.all(|(key, value)| pod.metadata.label(key) == Some(value)),

@@ -3,10 +3,9 @@
 //! Models `pkg/controller/controller_utils.go`, `ActivePodsWithRanks`.
 
 use std::cmp::Ordering;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{FastMap, SimTime};
 use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Pods with a lower cost are deleted first. Source: `core/v1/annotation_key_constants.go`.
@@ -33,52 +32,103 @@ pub enum DeletionCriterion {
     Chance,
 }
 
-/// The `count` Pods to delete. `related` are the Pods of all ReplicaSets with the same owner; they show which nodes
-/// have several.
+/// Pods in the order of deletion.
+#[derive(Debug)]
+pub struct Ranking<'a> {
+    ranks: Vec<Rank<'a>>,
+    count: usize,
+    now: SimTime,
+}
+
+/// What decides the place of a Pod. It is read once, because a sort compares each Pod many times.
+#[derive(Debug)]
+struct Rank<'a> {
+    pod: &'a Arc<Pod>,
+    has_node: bool,
+    phase: u8,
+    is_ready: bool,
+    cost: i32,
+    /// Pods of the same owner on its node.
+    neighbours: usize,
+    ready_since: Option<SimTime>,
+    /// Of its containers, and of its init containers.
+    restarts: [i32; 2],
+    created_at: SimTime,
+}
+
+impl<'a> Ranking<'a> {
+    /// For the deletion of `count` Pods. `related` are the Pods of all ReplicaSets with the same owner; they show which nodes have
+    /// several. If all Pods go, they keep their order.
+    #[must_use]
+    pub fn new(pods: &'a [Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimTime) -> Self {
+        let mut pods_per_node: FastMap<&str, usize> = FastMap::default();
+        for pod in related.iter().filter(|pod| pod.is_active()) {
+            *pods_per_node.entry(pod.node_name()).or_default() += 1;
+        }
+        let mut ranks: Vec<_> = pods.iter().map(|pod| Rank::of(pod, &pods_per_node)).collect();
+        if count < ranks.len() {
+            sort(&mut ranks, &|one, two| compare(one, two, now).0.is_lt());
+        }
+        Self { ranks, count: count.min(pods.len()), now }
+    }
+
+    #[must_use]
+    pub fn victims(&self) -> Vec<Arc<Pod>> {
+        self.ranks[..self.count].iter().map(|rank| Arc::clone(rank.pod)).collect()
+    }
+
+    /// The victims, each with the criterion that puts it before the first Pod that stays: `web-x (NotReady)`.
+    #[must_use]
+    pub fn describe(&self) -> String {
+        let (going, staying) = self.ranks.split_at(self.count);
+        let name = |rank: &Rank<'_>| match staying.first() {
+            Some(stays) => format!("{} ({:?})", rank.pod.metadata.name(), compare(rank, stays, self.now).1),
+            None => rank.pod.metadata.name().to_owned(),
+        };
+        let named = going.iter().take(TOLD_MAX).map(name).collect::<Vec<_>>().join(", ");
+        match going.len().saturating_sub(TOLD_MAX) {
+            0 => named,
+            rest => format!("{named} and {rest} more"),
+        }
+    }
+}
+
+impl<'a> Rank<'a> {
+    fn of(pod: &'a Arc<Pod>, pods_per_node: &FastMap<&str, usize>) -> Self {
+        Self {
+            pod,
+            has_node: !pod.node_name().is_empty(),
+            phase: phase_order(pod),
+            is_ready: pod.is_ready(),
+            cost: deletion_cost(pod),
+            neighbours: pods_per_node.get(pod.node_name()).copied().unwrap_or(0),
+            ready_since: ready_since(pod),
+            restarts: [false, true].map(|sidecars| restarts(pod, sidecars)),
+            created_at: pod.metadata.created_at(),
+        }
+    }
+}
+
+/// See [`Ranking::new`].
 #[must_use]
 pub fn pods_to_delete(pods: &[Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimTime) -> Vec<Arc<Pod>> {
-    let mut pods = pods.to_vec();
-    if count < pods.len() {
-        let pods_per_node = PodsPerNode::of(related);
-        sort(&mut pods, &|one, two| compare(one, two, &pods_per_node, now).0.is_lt());
-        pods.truncate(count);
-    }
-    pods
+    Ranking::new(pods, related, count, now).victims()
 }
 
 /// All Pods in the order of deletion, each with the criterion that puts it before the next one.
 #[must_use]
 pub fn order(pods: &[Arc<Pod>], related: &[Arc<Pod>], now: SimTime) -> Vec<(Arc<Pod>, Option<DeletionCriterion>)> {
-    let (mut pods, pods_per_node) = (pods.to_vec(), PodsPerNode::of(related));
-    sort(&mut pods, &|one, two| compare(one, two, &pods_per_node, now).0.is_lt());
-    let next = pods.iter().skip(1).map(Some).chain([None]);
-    let criteria = pods.iter().zip(next).map(|(pod, next)| next.map(|next| compare(pod, next, &pods_per_node, now).1));
-    let criteria: Vec<_> = criteria.collect();
-    pods.into_iter().zip(criteria).collect()
-}
-
-/// The `count` Pods to delete, each with the criterion that puts it before the first one that stays: `web-x
-/// (NotReady)`.
-#[must_use]
-pub fn describe(pods: &[Arc<Pod>], related: &[Arc<Pod>], count: usize, now: SimTime) -> String {
-    let going = pods_to_delete(pods, related, count, now);
-    let named = going.iter().take(TOLD_MAX).map(|pod| pod.metadata.name());
-    let rest = match going.len().saturating_sub(TOLD_MAX) {
-        0 => String::new(),
-        rest => format!(" and {rest} more"),
+    let ranks = Ranking::new(pods, related, 0, now).ranks;
+    let next = ranks.iter().skip(1).map(Some).chain([None]);
+    let with_criterion = |(rank, next): (&Rank<'_>, Option<&Rank<'_>>)| {
+        (Arc::clone(rank.pod), next.map(|next| compare(rank, next, now).1))
     };
-    let Some(stays) = order(pods, related, now).into_iter().nth(count) else {
-        return format!("{}{rest}", named.collect::<Vec<_>>().join(", "));
-    };
-    let pods_per_node = PodsPerNode::of(related);
-    let criterion = |pod: &Arc<Pod>| compare(pod, &stays.0, &pods_per_node, now).1;
-    let named = named.zip(&going).map(|(name, pod)| format!("{name} ({:?})", criterion(pod)));
-    format!("{}{rest}", named.collect::<Vec<_>>().join(", "))
+    ranks.iter().zip(next).map(with_criterion).collect()
 }
 
 /// A stable merge sort. Upstream's comparison is not transitive: equal times pass on to the next criterion, but similar ones go by
 /// UID. Go's sort accepts that, and `slice::sort_by` may panic.
-fn sort(pods: &mut Vec<Arc<Pod>>, is_before: &impl Fn(&Pod, &Pod) -> bool) {
+fn sort<T>(pods: &mut Vec<T>, is_before: &impl Fn(&T, &T) -> bool) {
     if pods.len() <= INSERTION_SORT_MAX {
         for end in 1..pods.len() {
             let passed = pods[..end].iter().rev().take_while(|other| is_before(&pods[end], other)).count();
@@ -97,40 +147,20 @@ fn sort(pods: &mut Vec<Arc<Pod>>, is_before: &impl Fn(&Pod, &Pod) -> bool) {
     pods.extend(upper);
 }
 
-/// How many Pods of the same owner are on each node.
-struct PodsPerNode<'a>(BTreeMap<&'a str, usize>);
-
-impl<'a> PodsPerNode<'a> {
-    fn of(related: &'a [Arc<Pod>]) -> Self {
-        let mut pods_per_node: BTreeMap<&str, usize> = BTreeMap::new();
-        for pod in related.iter().filter(|pod| pod.is_active()) {
-            *pods_per_node.entry(pod.node_name()).or_default() += 1;
-        }
-        Self(pods_per_node)
-    }
-
-    fn count(&self, pod: &Pod) -> usize {
-        self.0.get(pod.node_name()).copied().unwrap_or(0)
-    }
-}
-
 /// `Less` when the first Pod is deleted before the second, with the criterion.
-fn compare(one: &Pod, two: &Pod, pods_per_node: &PodsPerNode<'_>, now: SimTime) -> (Ordering, DeletionCriterion) {
+fn compare(one: &Rank<'_>, two: &Rank<'_>, now: SimTime) -> (Ordering, DeletionCriterion) {
     let by = |criterion: DeletionCriterion, order: Ordering| (order != Ordering::Equal).then_some((order, criterion));
-    let by_restarts =
-        |sidecars: bool| by(DeletionCriterion::Restarts, restarts(two, sidecars).cmp(&restarts(one, sidecars)));
-    let both_ready = one.is_ready() && two.is_ready();
-    by(DeletionCriterion::NoNode, two.node_name().is_empty().cmp(&one.node_name().is_empty()))
-        .or_else(|| by(DeletionCriterion::NotRunning, phase_order(one).cmp(&phase_order(two))))
-        .or_else(|| by(DeletionCriterion::NotReady, one.is_ready().cmp(&two.is_ready())))
-        .or_else(|| by(DeletionCriterion::DeletionCost, deletion_cost(one).cmp(&deletion_cost(two))))
-        .or_else(|| by(DeletionCriterion::SameNode, pods_per_node.count(two).cmp(&pods_per_node.count(one))))
+    let both_ready = one.is_ready && two.is_ready;
+    by(DeletionCriterion::NoNode, one.has_node.cmp(&two.has_node))
+        .or_else(|| by(DeletionCriterion::NotRunning, one.phase.cmp(&two.phase)))
+        .or_else(|| by(DeletionCriterion::NotReady, one.is_ready.cmp(&two.is_ready)))
+        .or_else(|| by(DeletionCriterion::DeletionCost, one.cost.cmp(&two.cost)))
+        .or_else(|| by(DeletionCriterion::SameNode, two.neighbours.cmp(&one.neighbours)))
         .or_else(|| {
-            if both_ready { younger_first(one, two, ready_since, DeletionCriterion::ReadyLater, now) } else { None }
+            both_ready.then(|| younger_first(one, two, |rank| rank.ready_since, DeletionCriterion::ReadyLater, now))?
         })
-        .or_else(|| by_restarts(false))
-        .or_else(|| by_restarts(true))
-        .or_else(|| younger_first(one, two, |pod| Some(pod.metadata.created_at()), DeletionCriterion::Younger, now))
+        .or_else(|| by(DeletionCriterion::Restarts, two.restarts.cmp(&one.restarts)))
+        .or_else(|| younger_first(one, two, |rank| Some(rank.created_at), DeletionCriterion::Younger, now))
         .unwrap_or((Ordering::Equal, DeletionCriterion::Chance))
 }
 
@@ -161,9 +191,9 @@ fn ready_since(pod: &Pod) -> Option<SimTime> {
 
 /// The younger one first. Ages are compared by powers of two; if they are equal, the smaller UID decides.
 fn younger_first(
-    one: &Pod,
-    two: &Pod,
-    since: impl Fn(&Pod) -> Option<SimTime>,
+    one: &Rank<'_>,
+    two: &Rank<'_>,
+    since: impl Fn(&Rank<'_>) -> Option<SimTime>,
     criterion: DeletionCriterion,
     now: SimTime,
 ) -> Option<(Ordering, DeletionCriterion)> {
@@ -176,7 +206,7 @@ fn younger_first(
     };
     let bucket = |at: SimTime| (now.since(at).as_micros() * 1_000).checked_ilog2().map_or(-1, i64::from);
     match bucket(first).cmp(&bucket(second)) {
-        Ordering::Equal => Some((one.metadata.uid().cmp(two.metadata.uid()), DeletionCriterion::Chance)),
+        Ordering::Equal => Some((one.pod.metadata.uid().cmp(two.pod.metadata.uid()), DeletionCriterion::Chance)),
         order => Some((order, criterion)),
     }
 }
