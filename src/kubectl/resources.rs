@@ -186,6 +186,15 @@ pub fn list_namespace(session: &Session<'_>, flags: &Flags, kind: Kind) -> Arc<s
     if everywhere { "".into() } else { session.namespace() }
 }
 
+/// Like [`fetch`], for a verb that waits for each object: its replays do not copy the objects.
+pub fn fetch_once(
+    session: &mut Session<'_>,
+    flags: &Flags,
+    selection: &Selection,
+) -> Result<Arc<FetchResult>, Failure> {
+    session.once(|session| fetch(session, flags, selection.clone()).map(Arc::new))
+}
+
 /// Fetches the selected objects, continuing after errors.
 pub fn fetch(session: &mut Session<'_>, flags: &Flags, selection: Selection) -> Result<FetchResult, Failure> {
     let mut all = FetchResult::default();

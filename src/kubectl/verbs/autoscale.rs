@@ -69,7 +69,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             "metadata": {"name": name}, "spec": spec});
         submit_as(session, flags, Kind::HorizontalPodAutoscaler, value, None, "autoscaled")?;
     }
-    Failure::aggregate(found.failures)
+    Failure::aggregate(found.failures.clone())
 }
 
 /// The HPA's metrics: `--cpu=60%` is utilization of the request, `--memory=200Mi` an average value per Pod.

@@ -1,5 +1,7 @@
 //! Shared helpers of commands that fetch an object, modify it and send the difference as a patch.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
 
 use crate::failure::Failure;
@@ -13,9 +15,9 @@ use podlab_model::{Kind, Object, ObjectKey};
 use podlab_printers::manifest as printed;
 
 /// Fetches the objects that `args` select.
-pub fn fetch_targets(session: &mut Session<'_>, flags: &Flags, args: &[String]) -> Result<FetchResult, Failure> {
+pub fn fetch_targets(session: &mut Session<'_>, flags: &Flags, args: &[String]) -> Result<Arc<FetchResult>, Failure> {
     let selection = resources::select(session, flags, args, false)?;
-    resources::fetch(session, flags, selection)
+    resources::fetch_once(session, flags, &selection)
 }
 
 /// Sends the difference between `object` and `changed` as a strategic merge patch; `None` when there is none.
@@ -104,12 +106,12 @@ pub fn send_patch_to(
 pub fn patch_each(
     session: &mut Session<'_>,
     flags: &Flags,
-    found: FetchResult,
+    found: &FetchResult,
     operation: &str,
     change: impl Fn(&mut Value) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
-    let mut failures = found.failures;
+    let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);
         change(&mut value)?;

@@ -2,6 +2,8 @@
 //!
 //! Source: `kubectl/pkg/cmd/drain/drain.go`.
 
+use std::sync::Arc;
+
 use serde_json::json;
 
 use crate::failure::Failure;
@@ -34,7 +36,7 @@ pub fn uncordon(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure>
 ///
 /// # Errors
 /// When it names none, or one that is not there.
-pub fn fetch_nodes(session: &mut Session<'_>, flags: &Flags, command: &str) -> Result<Vec<Object>, Failure> {
+pub fn fetch_nodes(session: &mut Session<'_>, flags: &Flags, command: &str) -> Result<Arc<[Object]>, Failure> {
     let selection = match (flags.args.is_empty(), flags.has("selector")) {
         (false, true) => {
             return Err(Failure::client("error: cannot specify both a node name and a --selector option"));
@@ -52,9 +54,11 @@ pub fn fetch_nodes(session: &mut Session<'_>, flags: &Flags, command: &str) -> R
             Selection::Named(flags.args.iter().map(name).collect(), flags.args.len() == 1)
         }
     };
-    let found = resources::fetch(session, flags, selection)?;
-    Failure::aggregate(found.failures)?;
-    Ok(found.items.into_iter().map(|item| item.object).collect())
+    session.once(|session| {
+        let found = resources::fetch(session, flags, selection.clone())?;
+        Failure::aggregate(found.failures)?;
+        Ok(found.items.into_iter().map(|item| item.object).collect())
+    })
 }
 
 /// Cordons or uncordons the nodes. API errors are printed and do not stop the loop.

@@ -47,22 +47,23 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let nodes = cordon::fetch_nodes(session, flags, "drain")?;
     cordon::set_unschedulable(session, flags, &nodes, true)?;
     let dry_run = DryRun::from_flags(flags)?;
-    let (mut fatal, mut remaining) = (Vec::new(), Vec::new());
-    for node in &nodes {
+    let failures = session.try_each(&nodes, |session, node| {
         let name = node.name();
-        match drain_node(session, flags, name, dry_run) {
-            Ok(()) => session.line(&format!("node/{name} drained{}", dry_run.suffix())),
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => {
-                let message = aggregate_message(&failure);
+        let failure = drain_node(session, flags, name, dry_run).err();
+        match &failure {
+            None => session.line(&format!("node/{name} drained{}", dry_run.suffix())),
+            Some(Failure::Suspended) => return Err(Failure::Suspended),
+            Some(failure) => {
+                let message = aggregate_message(failure);
                 session.err_line(&format!(
                     "error: unable to drain node {name:?} due to error: {message}, continuing command..."
                 ));
-                fatal.push(failure);
-                remaining.push(name);
             }
         }
-    }
+        Ok(failure)
+    })?;
+    let failed = nodes.iter().zip(failures.iter()).filter_map(|(node, failure)| Some((node.name(), failure.clone()?)));
+    let (remaining, fatal): (Vec<_>, Vec<_>) = failed.unzip();
     if !remaining.is_empty() {
         session.err_line("There are pending nodes to be drained:");
         remaining.iter().for_each(|name| session.err_line(&format!(" {name}")));

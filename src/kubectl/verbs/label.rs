@@ -81,7 +81,7 @@ fn run(session: &mut Session<'_>, flags: &Flags, map: MetadataMap) -> Result<(),
         return Err(Failure::client(format!("at least one {} update is required", map.singular())));
     }
     let found = change::fetch_targets(session, flags, resources)?;
-    let mut failures = found.failures;
+    let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         if !flags.is_true("list") {
             return update_object(session, flags, map, item, &set, &removed);

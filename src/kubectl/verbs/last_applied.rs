@@ -30,5 +30,5 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             _ => yaml::write(&value),
         });
     }
-    Failure::aggregate(found.failures)
+    Failure::aggregate(found.failures.clone())
 }

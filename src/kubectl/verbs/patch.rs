@@ -52,7 +52,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client("no objects passed to patch"));
     }
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
-    let mut failures = found.failures;
+    let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         let value = match dry_run {
             DryRun::Client => patch_locally(&item.object, type_, &patch)?,

@@ -47,7 +47,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         return Err(Failure::client(format!("no objects passed to scale {}", why.join(", ")).trim_end()));
     }
     session.try_each(&found.items, |session, item| scale_object(session, flags, item, replicas, current))?;
-    Failure::aggregate(found.failures)
+    Failure::aggregate(found.failures.clone())
 }
 
 fn scale_object(

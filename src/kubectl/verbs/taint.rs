@@ -46,8 +46,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     } else {
         Selection::Named(names.iter().map(|name| ObjectKey::new(Kind::Node, "", name.as_str())).collect(), false)
     };
-    let found = resources::fetch(session, flags, selection)?;
-    let mut failures = found.failures;
+    let found = resources::fetch_once(session, flags, &selection)?;
+    let mut failures = found.failures.clone();
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     session.each(&found.items, &mut failures, |session, item| {
         let mut value = printed::value(&item.object);

@@ -29,7 +29,7 @@ const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let found = fetch_targets(session, flags)?;
-    Failure::aggregate(found.failures)?;
+    Failure::aggregate(found.failures.clone())?;
     let wanted = flags.number("revision").unwrap_or(0);
     if wanted < 0 {
         return Err(Failure::client(format!("revision must be a positive integer: {wanted}")));

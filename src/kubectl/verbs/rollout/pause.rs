@@ -31,20 +31,15 @@ fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Resul
         ("resumed", "is not paused", "resuming is not supported")
     };
     let found = fetch_targets(session, flags)?;
-    let mut failures = found.failures;
+    let mut failures = found.failures.clone();
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
-    for item in &found.items {
+    session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
-        let deployment = match item.object.get::<Deployment>() {
-            Some(deployment) => deployment,
-            None => {
-                failures.push(Failure::client(format!("{name} {unsupported}")));
-                continue;
-            }
+        let Some(deployment) = item.object.get::<Deployment>() else {
+            return Err(Failure::client(format!("{name} {unsupported}")));
         };
         if (deployment.spec.as_ref().and_then(|spec| spec.paused) == Some(true)) == is_pause {
-            failures.push(Failure::client(format!("{name} {already}")));
-            continue;
+            return Err(Failure::client(format!("{name} {already}")));
         }
         let mut value = printed::value(&item.object);
         if is_pause {
@@ -55,11 +50,11 @@ fn set_paused(session: &mut Session<'_>, flags: &Flags, is_pause: bool) -> Resul
         match change::send_diff(session, &item.object, &value, dry_run) {
             Ok(patched) => {
                 let value = patched.unwrap_or(value);
-                output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)?;
+                output::print_changed(session, &format, item.object.kind(), &value, operation, dry_run)
             }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(Failure::client(format!("failed to patch: {}", failure.message()))),
+            Err(Failure::Suspended) => Err(Failure::Suspended),
+            Err(failure) => Err(Failure::client(format!("failed to patch: {}", failure.message()))),
         }
-    }
+    })?;
     Failure::aggregate(failures)
 }

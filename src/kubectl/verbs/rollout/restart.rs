@@ -23,28 +23,25 @@ const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let found = fetch_targets(session, flags)?;
-    let mut failures = found.failures;
+    let mut failures = found.failures.clone();
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let now = time(session.now()).0.to_string();
-    for item in &found.items {
+    session.each(&found.items, &mut failures, |session, item| {
         let name = format!("{} {:?}", item.object.kind().group_resource(), item.object.name());
-        if let Err(failure) = check_restartable(&item.object) {
-            failures.push(Failure::client(format!("{name} {}", failure.message())));
-            continue;
-        }
+        check_restartable(&item.object).map_err(|failure| Failure::client(format!("{name} {}", failure.message())))?;
         let mut value = printed::value(&item.object);
         value["spec"]["template"]["metadata"]["annotations"][RESTARTED_AT] = json!(now);
         match change::send_diff(session, &item.object, &value, dry_run) {
-            Ok(Some(value)) => output::print_changed(session, &format, item.object.kind(), &value, "restarted", dry_run)?,
-            Ok(None) => failures.push(Failure::client(format!(
+            Ok(Some(value)) => output::print_changed(session, &format, item.object.kind(), &value, "restarted", dry_run),
+            Ok(None) => Err(Failure::client(format!(
                 "failed to create patch for {}: if restart has already been triggered within the past second, please wait before \
                  attempting to trigger another",
                 item.object.name()
             ))),
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(Failure::client(format!("failed to patch: {}", failure.message()))),
+            Err(Failure::Suspended) => Err(Failure::Suspended),
+            Err(failure) => Err(Failure::client(format!("failed to patch: {}", failure.message()))),
         }
-    }
+    })?;
     Failure::aggregate(failures)
 }
 

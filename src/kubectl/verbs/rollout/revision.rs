@@ -17,12 +17,12 @@ pub(super) const REVISION: &str = "deployment.kubernetes.io/revision";
 const TEMPLATE_HASH: &str = "pod-template-hash";
 
 /// Fetches the objects that a rollout command selects.
-pub(super) fn fetch_targets(session: &mut Session<'_>, flags: &Flags) -> Result<FetchResult, Failure> {
+pub(super) fn fetch_targets(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<FetchResult>, Failure> {
     if flags.args.is_empty() && !flags.has("filename") && !flags.has("selector") {
         return Err(Failure::client("required resource not specified"));
     }
     let selection = resources::select(session, flags, &flags.args, true)?;
-    resources::fetch(session, flags, selection)
+    resources::fetch_once(session, flags, &selection)
 }
 
 /// A workload that supports rollouts.

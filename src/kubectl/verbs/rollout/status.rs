@@ -21,7 +21,7 @@ pub const FLAGS: &[&str] =
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let found = fetch_targets(session, flags)?;
-    Failure::aggregate(found.failures)?;
+    Failure::aggregate(found.failures.clone())?;
     if found.items.is_empty() {
         let namespace = session.namespace();
         session.err_line(&format!("No resources found in {namespace} namespace."));

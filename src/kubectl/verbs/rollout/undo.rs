@@ -37,8 +37,8 @@ const DEPLOYMENT_ANNOTATIONS: [&str; 6] = [
 
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let found = fetch_targets(session, flags)?;
-    let mut failures = found.failures;
-    for item in &found.items {
+    let mut failures = found.failures.clone();
+    session.each(&found.items, &mut failures, |session, item| {
         let kind = item.object.kind();
         if item.object.meta().annotation(LAST_APPLIED).is_some() {
             let name = format!("{}/{}", kind.plural(), item.object.name());
@@ -55,22 +55,10 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
             }
             Err(failure) => Err(failure),
         };
-        match rolled {
-            Ok(operation) => {
-                let value = printed::value(&item.object);
-                output::print_changed(
-                    session,
-                    &Format::from_flags(flags)?,
-                    kind,
-                    &value,
-                    &operation,
-                    DryRun::from_flags(flags)?,
-                )?;
-            }
-            Err(Failure::Suspended) => return Err(Failure::Suspended),
-            Err(failure) => failures.push(failure),
-        }
-    }
+        let (operation, format) = (rolled?, Format::from_flags(flags)?);
+        let value = printed::value(&item.object);
+        output::print_changed(session, &format, kind, &value, &operation, DryRun::from_flags(flags)?)
+    })?;
     Failure::aggregate(failures)
 }
 

@@ -60,9 +60,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         for item in &found.items {
             print_env(session, &item.object, wanted);
         }
-        return Failure::aggregate(found.failures);
+        return Failure::aggregate(found.failures.clone());
     }
-    change::patch_each(session, flags, found, "env updated", |value| update(value, wanted, &set, &removed, flags))
+    change::patch_each(session, flags, &found, "env updated", |value| update(value, wanted, &set, &removed, flags))
 }
 
 /// Variables that take their values from the keys of a ConfigMap or Secret.

@@ -42,10 +42,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     let found = change::fetch_targets(session, flags, resources)?;
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
-    Failure::aggregate(found.failures)?;
-    let mut failures = Vec::new();
-    for item in &found.items {
-        let mut value = printed::value(&item.object);
+    Failure::aggregate(found.failures.clone())?;
+    let failures = session.try_each(&found.items, |session, item| {
+        let (mut value, mut failures) = (printed::value(&item.object), Vec::new());
         // A container that is not there does not keep the others from being changed.
         set_images(&mut value, &images, &mut failures);
         match change::send_diff(session, &item.object, &value, dry_run) {
@@ -59,8 +58,9 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 failures.push(Failure::client(message));
             }
         }
-    }
-    Failure::aggregate(failures)
+        Ok(failures)
+    })?;
+    Failure::aggregate(failures.concat())
 }
 
 fn set_images(value: &mut Value, images: &[(&str, &str)], failures: &mut Vec<Failure>) {

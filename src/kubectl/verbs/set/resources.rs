@@ -33,7 +33,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     let found = change::fetch_targets(session, flags, &flags.args)?;
     let wanted = flags.text("containers").unwrap_or("*");
-    change::patch_each(session, flags, found, "resource requirements updated", |value| {
+    change::patch_each(session, flags, &found, "resource requirements updated", |value| {
         set_resources(value, wanted, &limits, &requests)
     })
 }

@@ -25,7 +25,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let selector = Selector::parse(text).map_err(|error| Failure::client(format!("error: {error}")))?;
     let labels = as_map(&selector)?;
     let found = change::fetch_targets(session, flags, resources)?;
-    change::patch_each(session, flags, found, "selector updated", |value| set_selector(value, &labels))
+    change::patch_each(session, flags, &found, "selector updated", |value| set_selector(value, &labels))
 }
 
 /// Converts to a map-based selector, which allows exactly one value per key.

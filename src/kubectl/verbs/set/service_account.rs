@@ -16,7 +16,7 @@ pub const FLAGS: &[&str] =
 pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let (account, resources) = flags.args.split_last().ok_or_else(|| Failure::client("serviceaccount is required"))?;
     let found = change::fetch_targets(session, flags, resources)?;
-    change::patch_each(session, flags, found, "serviceaccount updated", |value| {
+    change::patch_each(session, flags, &found, "serviceaccount updated", |value| {
         let copy = value.clone();
         let spec = change::pod_spec(value).ok_or_else(|| change::no_pod_spec_error(&copy))?;
         // `serviceAccount` is the deprecated alias of the field.
