@@ -11,8 +11,10 @@ use podlab_scenario::Lesson;
 const INTERVAL: SimDuration = SimDuration::from_secs(5);
 /// The largest number of checkpoints. Then every second one is dropped and the interval doubles.
 const COUNT_MAX: usize = 96;
-/// The nodes and Pods in all checkpoints together, at some 10 KB each. A large cluster has fewer checkpoints, further apart.
+/// The Pods in all checkpoints together, at some 10 KB each. A large cluster has fewer checkpoints, further apart.
 const OBJECTS_MAX: usize = 20_000;
+/// A node counts as so many Pods, because a checkpoint keeps the revisions of its Lease and status that etcd had then.
+const NODE_WEIGHT: usize = 5;
 /// The arrival and a recent one.
 const COUNT_MIN: usize = 2;
 
@@ -51,7 +53,7 @@ impl Checkpoints {
     }
 
     pub fn push(&mut self, checkpoint: Checkpoint) {
-        let objects = checkpoint.cluster.nodes().len() + checkpoint.cluster.count_of(Kind::Pod);
+        let objects = NODE_WEIGHT * checkpoint.cluster.nodes().len() + checkpoint.cluster.count_of(Kind::Pod);
         let count_max = (OBJECTS_MAX / objects.max(1)).clamp(COUNT_MIN, COUNT_MAX);
         self.interval = self.interval.max(INTERVAL * (COUNT_MAX / count_max) as u64);
         if self.all.len() >= count_max {
