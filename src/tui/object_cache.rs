@@ -4,7 +4,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use podlab_engine::SimTime;
+use podlab_engine::{FastMap, SimTime};
 use podlab_model::{Kind, Meta, Object, Pod, Resource};
 use podlab_session::access::Credentials;
 use podlab_session::{Cluster, Session};
@@ -24,7 +24,7 @@ pub struct ObjectCache {
     stamp: CacheKey,
     /// Each with the [`Cluster::visible_revision`] of its kind.
     lists: BTreeMap<Kind, OnceCell<(u64, Vec<Object>)>>,
-    by_node: OnceCell<BTreeMap<Arc<str>, Vec<Arc<Pod>>>>,
+    by_node: OnceCell<FastMap<Arc<str>, Vec<Arc<Pod>>>>,
     /// The Pods of the strip below a lesson, in its order.
     pub(crate) strip: OnceCell<Vec<Arc<Pod>>>,
 }
@@ -61,9 +61,9 @@ impl ObjectCache {
     #[must_use]
     pub fn pods_on(&self, node: &str, cluster: &Cluster) -> &[Arc<Pod>] {
         let index = self.by_node.get_or_init(|| {
-            let mut index: BTreeMap<Arc<str>, Vec<Arc<Pod>>> = BTreeMap::new();
+            let mut index: FastMap<Arc<str>, Vec<Arc<Pod>>> = FastMap::default();
             for pod in self.objects(Kind::Pod, cluster).iter().filter_map(Pod::of) {
-                index.entry(pod.node_name().into()).or_default().push(Arc::clone(pod));
+                index.entry(pod.node().cloned().unwrap_or_default()).or_default().push(Arc::clone(pod));
             }
             index
         });

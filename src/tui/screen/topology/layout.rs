@@ -120,14 +120,12 @@ impl<'a> Layout<'a> {
         let width = area.width;
         let Some(active) = context.active else { return };
         let is_control_plane = |name: &str| cluster.control_plane_nodes().iter().any(|node| &*node.name == name);
-        let pods = |name: &str| active.object_cache.pods_on(name, cluster);
-        let shown: Vec<&Arc<str>> = cluster
+        let (shown, pods_by_node): (Vec<&Arc<str>>, Vec<&[Arc<Pod>]>) = cluster
             .nodes()
             .iter()
-            .map(|node| &node.name)
-            .filter(|name| !is_control_plane(name) || pods(name).iter().any(|pod| !status::is_static_pod(pod)))
-            .collect();
-        let pods_by_node: Vec<&[Arc<Pod>]> = shown.iter().map(|name| pods(name)).collect();
+            .map(|node| (&node.name, active.object_cache.pods_on(&node.name, cluster)))
+            .filter(|(name, pods)| !is_control_plane(name) || pods.iter().any(|pod| !status::is_static_pod(pod)))
+            .unzip();
         let columns = column_count(&pods_by_node, width, area.height.saturating_sub(self.height));
         let edge = |column: u16| (u32::from(column) * u32::from(width) / u32::from(columns)) as u16;
         let box_width = width / columns;
@@ -135,17 +133,17 @@ impl<'a> Layout<'a> {
         let rows = shown.len().div_ceil(usize::from(columns)).max(1);
         let available = usize::from(area.height.saturating_sub(self.height)) / rows;
         let lines_max = available.saturating_sub(3).max(LINES_MAX);
-        for row in shown.chunks(usize::from(columns)) {
-            let has_lines = all_lines && row.iter().all(|name| pods(name).len() <= lines_max);
+        for (names, row) in shown.chunks(usize::from(columns)).zip(pods_by_node.chunks(usize::from(columns))) {
+            let has_lines = all_lines && row.iter().all(|pods| pods.len() <= lines_max);
             let pod_display = if has_lines { PodDisplay::Lines } else { PodDisplay::Symbols };
-            let size = |name: &&Arc<str>| match pod_display {
-                PodDisplay::Lines => pods(name).len() as u16,
-                PodDisplay::Symbols => (pods(name).len() as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2)),
+            let size = |pods: &&[Arc<Pod>]| match pod_display {
+                PodDisplay::Lines => pods.len() as u16,
+                PodDisplay::Symbols => (pods.len() as u16 * 2).div_ceil(box_width.saturating_sub(2).max(2)),
             };
             let inner = 1 + row.iter().map(size).max().unwrap_or(0).max(1);
-            for (column, name) in (0..).zip(row) {
+            for (column, (name, pods)) in (0..).zip(names.iter().zip(row)) {
                 let area = Rect::new(edge(column), self.height, edge(column + 1) - edge(column), inner + 2);
-                self.boxes.push(NodeBox { name: Arc::clone(name), pods: pods(name), area, pod_display });
+                self.boxes.push(NodeBox { name: Arc::clone(name), pods, area, pod_display });
             }
             self.height = self.height.saturating_add(inner + 2);
         }
