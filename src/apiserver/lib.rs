@@ -7,7 +7,8 @@
 //! them and adds latency.
 //!
 //! **Invariants.** Every write passes the whole pipeline: authentication, authorisation, mutating admission, defaulting and
-//! validation, validating admission with the quota last, etcd; equal Pods of one controller share the result of admission. A server holds no state that it could not rebuild from etcd.
+//! validation, validating admission with the quota last, etcd. Equal Pods of one controller share the result of admission.
+//! A server holds no state that it could not rebuild from etcd.
 //!
 //! Reading order: [`request`], [`status`], [`effect`], [`server`], `authentication`, [`authorization`], [`flow_control`], `verbs`, [`admission`],
 //! `registry`, `managed_fields`, `watch`, `bootstrap`, [`standalone`].

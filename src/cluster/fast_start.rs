@@ -47,7 +47,7 @@ impl Cluster {
         result
     }
 
-    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves four of the six writes of its Node.
+    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves three of the five writes of its Node.
     fn preset_nodes(&mut self) {
         let options = manager_options(&self.spec);
         let mut ranges = CidrSet::new(options.cluster_cidr, options.node_mask);

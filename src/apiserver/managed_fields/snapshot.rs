@@ -30,7 +30,7 @@ pub(crate) struct PodSnapshot {
 }
 
 impl Snapshot {
-    /// `object` is that of `stored`. Sharing it lets the state it be packed with the history.
+    /// `object` is that of `stored`. A snapshot that shares it is packed with the history.
     pub(super) fn of_stored(stored: &Stored, object: &Object, next: &Object, interner: &mut PodInterner) -> Self {
         match object {
             Object::Node(_) => Self::Object(stored.clone()),
