@@ -58,7 +58,7 @@ impl Converter<'_> {
         {
             let key = CallKey::Conversion {
                 object: object.key(),
-                revision: object.meta().revision(),
+                revision: object.revision(),
                 to_version: kind.info().version,
             };
             let Some(result) = self.calls.result_for(&key) else {

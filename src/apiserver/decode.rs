@@ -31,6 +31,7 @@ pub(super) fn object(request: &Request, warnings: &mut Vec<Arc<str>>) -> Result<
     match &request.body {
         Body::Object(object) | Body::StatusOf(object) if object.kind() == kind => Ok(object.clone()),
         Body::Object(object) | Body::StatusOf(object) => Err(kind_mismatch(kind, object.kind().name())),
+        Body::PodEvent(event) if kind == Kind::Event => Ok(event.to_event().into()),
         Body::Manifest(value) => manifest(kind, value.clone(), &request.options, warnings),
         _ => Err(Box::new(Status::bad_request("the request has no object in its body"))),
     }

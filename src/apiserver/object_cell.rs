@@ -4,7 +4,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use podlab_etcd::Revision;
 use podlab_model::packed::{PackedObject, Packer};
-use podlab_model::{Kind, Object, Pod};
+use podlab_model::pod_event::StoredPodEvent;
+use podlab_model::{Kind, Meta, Object, Pod};
 
 #[derive(Debug)]
 pub(crate) struct ObjectCell(Mutex<State>);
@@ -20,52 +21,78 @@ struct State {
 enum Form {
     Plain(Object),
     Packed(PackedObject),
+    PodEvent(Box<StoredPodEvent>),
 }
 
 impl Form {
-    fn unpacked(&mut self) -> &mut Object {
-        if let Self::Packed(packed) = self {
-            *self = Self::Plain(packed.unpack());
+    fn copy(&self) -> Object {
+        match self {
+            Self::Plain(object) => object.clone(),
+            Self::Packed(packed) => packed.unpack(),
+            Self::PodEvent(event) => event.to_event().into(),
         }
-        let Self::Plain(object) = self else { unreachable!("it has just been unpacked") };
-        object
+    }
+
+    fn kind(&self) -> Kind {
+        match self {
+            Self::Plain(object) => object.kind(),
+            Self::Packed(packed) => packed.kind(),
+            Self::PodEvent(_) => Kind::Event,
+        }
     }
 }
 
 impl ObjectCell {
     pub(crate) fn new(object: Object) -> Self {
-        Self(Mutex::new(State { revision: Revision::NONE, form: Form::Plain(object) }))
+        Self::of(Form::Plain(object))
+    }
+
+    pub(crate) fn of_event(event: StoredPodEvent) -> Self {
+        Self::of(Form::PodEvent(Box::new(event)))
+    }
+
+    fn of(form: Form) -> Self {
+        Self(Mutex::new(State { revision: Revision::NONE, form }))
     }
 
     /// The object, with or without a resourceVersion. A packed one stays packed.
     pub(crate) fn copy(&self) -> Object {
-        match &self.lock().form {
-            Form::Plain(object) => object.clone(),
-            Form::Packed(packed) => packed.unpack(),
-        }
+        self.lock().form.copy()
     }
 
-    /// The object and its resourceVersion, which is the `revision` of the first call.
-    pub(crate) fn stamped(&self, revision: Revision) -> (Revision, Object) {
+    /// The object with `revision` as its resourceVersion.
+    pub(crate) fn at(&self, revision: Revision) -> Object {
         let state = &mut *self.lock();
         // Events are read by the hundred thousand. Anything else that was read once is likely to be read again.
-        if let Form::Packed(packed) = &state.form
-            && packed.kind() == Kind::Event
-            && state.revision != Revision::NONE
-        {
-            return (state.revision, packed.unpack());
+        if matches!(&state.form, Form::Packed(packed) if packed.kind() != Kind::Event) {
+            state.form = Form::Plain(state.form.copy());
         }
-        let object = state.form.unpacked();
-        if state.revision == Revision::NONE {
+        if let (Form::Plain(object), Revision::NONE) = (&mut state.form, state.revision) {
             state.revision = revision;
-            object.meta_mut().resource_version = Some(revision.0.to_string());
+            object.set_revision(revision.0);
         }
-        (state.revision, object.clone())
+        let mut object = state.form.copy();
+        // Another fork of the world may have applied the same value at another revision.
+        if state.revision != revision {
+            object.set_revision(revision.0);
+        }
+        object
+    }
+
+    /// Whether [`Self::pack`] would save memory.
+    pub(crate) fn can_pack(&self) -> bool {
+        match &self.lock().form {
+            Form::Plain(Object::Pod(pod)) => pod.is_expanded(),
+            Form::Plain(object) => PackedObject::supports(object.kind()),
+            Form::Packed(_) | Form::PodEvent(_) => false,
+        }
     }
 
     pub(crate) fn pack(&self, packer: &mut Packer) {
         let form = &mut self.lock().form;
-        if let Form::Plain(object) = form
+        if let Form::Plain(Object::Pod(pod)) = form {
+            *pod = Arc::new(pod.shrunk());
+        } else if let Form::Plain(object) = form
             && let Some(packed) = packer.pack(object)
         {
             *form = Form::Packed(packed);
@@ -77,22 +104,21 @@ impl ObjectCell {
     }
 
     pub(crate) fn kind(&self) -> Kind {
-        match &self.lock().form {
-            Form::Plain(object) => object.kind(),
-            Form::Packed(packed) => packed.kind(),
-        }
+        self.lock().form.kind()
     }
 
     /// The node of a bound Pod.
     pub(crate) fn node(&self) -> Option<Arc<str>> {
-        match &self.lock().form {
-            Form::Plain(object) => object.get::<Pod>()?.node().cloned(),
-            Form::Packed(packed) => packed.node().cloned(),
-        }
+        let Form::Plain(object) = &self.lock().form else { return None };
+        object.get::<Pod>()?.node().cloned()
     }
 
     pub(crate) fn may_involve(&self, name: &str) -> bool {
-        !matches!(&self.lock().form, Form::Packed(packed) if !packed.may_involve(name))
+        match &self.lock().form {
+            Form::Plain(_) => true,
+            Form::Packed(packed) => packed.may_involve(name),
+            Form::PodEvent(stored) => stored.event.pod.name() == name,
+        }
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {

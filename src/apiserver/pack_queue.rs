@@ -5,12 +5,13 @@ use std::collections::VecDeque;
 use podlab_engine::{SimDuration, SimTime};
 use podlab_etcd::{Event, Store};
 use podlab_model::Kind;
-use podlab_model::packed::{PackedObject, Packer};
+use podlab_model::packed::Packer;
 
+use crate::object_cell::ObjectCell;
 use crate::stored::Stored;
 
 /// With fewer keys in etcd, the memory is not worth the time.
-const KEYS_MIN: usize = 1_000;
+pub(crate) const KEYS_MIN: usize = 1_000;
 /// So many objects wait, because other servers read a change a little later.
 const LENGTH_MIN: usize = 32;
 /// An object that an informer still holds would have to be copied. It waits for so long, unless there are too many.
@@ -47,7 +48,7 @@ impl PackQueue {
     }
 
     fn push(&mut self, value: Option<&Stored>, now: SimTime) {
-        if let Some(value) = value.filter(|value| value.kind().is_some_and(PackedObject::supports)) {
+        if let Some(value) = value.filter(|value| value.cell().is_some_and(ObjectCell::can_pack)) {
             self.waiting.push_back((now, value.clone()));
         }
     }

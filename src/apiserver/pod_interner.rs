@@ -1,22 +1,32 @@
-//! Interning of Pod specs and statuses, to save memory: Pods of one template share a spec, and Pods bound in the same second
-//! share a status.
+//! Interning of the parts of Pods, to save memory: Pods of one template share a spec, most of their metadata and the texts of
+//! their Events, and Pods bound in the same second share a status.
 
+use std::hash::BuildHasher;
 use std::sync::Arc;
 
-use podlab_engine::{FastMap, SimTime};
+use podlab_engine::{FastMap, FastSet, SimTime, fast_map};
 use podlab_model::core::{PodSpec, PodStatus};
-use podlab_model::{LazyPodStatus, Meta, Pod};
+use podlab_model::metav1::ObjectMeta;
+use podlab_model::{LazyPodStatus, Meta, Object, Pod};
+
+use crate::managed_fields::{Ownership, Writer};
 
 /// Cache capacity; larger than the number of owners that create Pods at the same time.
 const OWNERS_MAX: usize = 256;
+/// The same for metadata, which differs between the zones of one owner, and for the texts of Events.
+const VALUES_MAX: usize = 2_048;
 
-/// Recently seen specs and statuses. A hit or miss affects only performance, never a response.
+/// Recently seen values. A hit or miss affects only performance, never a response.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PodInterner {
     submitted: SpecsByOwner,
     stored: SpecsByOwner,
     status: Option<Arc<LazyPodStatus>>,
     last_binding: Option<Binding>,
+    metadata: FastMap<u64, Arc<ObjectMeta>>,
+    event_texts: FastSet<Arc<str>>,
+    /// That of the last Event of each manager.
+    event_owners: FastMap<Arc<str>, Ownership>,
 }
 
 #[derive(Clone, Debug)]
@@ -33,6 +43,45 @@ impl PodInterner {
 
     pub(super) fn intern_stored_spec(&mut self, pod: &Pod) -> Arc<PodSpec> {
         self.stored.intern(pod)
+    }
+
+    /// Makes the metadata of a Pod compact.
+    pub(super) fn intern_metadata(&mut self, object: &mut Object) {
+        let Object::Pod(pod) = object else { return };
+        if pod.metadata.compact().is_some() {
+            return;
+        }
+        if self.metadata.len() >= VALUES_MAX {
+            self.metadata.clear();
+        }
+        Arc::make_mut(pod).metadata.make_compact(|common| {
+            let key =
+                fast_map::Hasher::default().hash_one((&common.generate_name, &common.labels, common.is_terminating()));
+            if self.metadata.get(&key).is_none_or(|known| **known != common) {
+                self.metadata.insert(key, Arc::new(common));
+            }
+            Arc::clone(&self.metadata[&key])
+        });
+    }
+
+    pub(super) fn intern_event_text(&mut self, text: &mut Arc<str>) {
+        if let Some(known) = self.event_texts.get(text) {
+            *text = Arc::clone(known);
+            return;
+        }
+        if self.event_texts.len() >= VALUES_MAX {
+            self.event_texts.clear();
+        }
+        self.event_texts.insert(Arc::clone(text));
+    }
+
+    /// The ownership of a new Event. Those of one manager and second share it.
+    pub(super) fn event_ownership(&mut self, writer: Writer) -> Ownership {
+        let now = writer.now;
+        let known =
+            self.event_owners.entry(Arc::clone(&writer.manager)).or_insert_with(|| Ownership::of_creator(writer));
+        *known = known.created_again(now);
+        known.clone()
     }
 
     /// The status after a binding. What `change` does must depend only on the second.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use podlab_model::pod_event::PodEvent;
 use podlab_model::{Kind, Object, ObjectKey};
 
 pub use super::response::{List, Outcome, Payload, Response, Scale, StreamChunk, WatchEvent, WatchEventKind};
@@ -183,6 +184,9 @@ pub enum Body {
     /// replaced. What the kubelet's strategic merge patch amounts to, without the detour through JSON.
     #[serde(skip)]
     StatusOf(Object),
+    /// A new Event about a Pod, from a recorder.
+    #[serde(skip)]
+    PodEvent(Box<PodEvent>),
     /// The number of replicas, for `scale`.
     Scale(i32),
     /// The node, for `binding`.

@@ -88,7 +88,7 @@ impl Selection {
     #[must_use]
     pub(super) fn matches(&self, object: &Object) -> bool {
         (self.namespace.is_empty() || *self.namespace == *object.namespace())
-            && (self.labels.is_empty() || self.labels.matches(object.meta().label_map()))
+            && (self.labels.is_empty() || self.labels.matches(object.label_map()))
             && (self.fields.is_empty() || self.matches_fields(object))
     }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use podlab_engine::CauseId;
 use podlab_etcd::{KeyValue, Revision, Value};
+use podlab_model::pod_event::StoredPodEvent;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
 use super::managed_fields::Ownership;
@@ -14,6 +15,8 @@ use super::object_cell::ObjectCell;
 
 /// The estimated size of an allocation or deletion record, in bytes.
 const RECORD_SIZE: u64 = 64;
+/// That of an Event.
+const EVENT_SIZE: u64 = 500;
 
 /// A value in etcd. Cloning it copies a pointer.
 #[derive(Clone, Debug)]
@@ -63,6 +66,15 @@ impl Stored {
         Self(Arc::new(Inner { content, cause, ownership, size }))
     }
 
+    pub(crate) fn of_event(event: StoredPodEvent, cause: CauseId, ownership: Ownership) -> Self {
+        Self(Arc::new(Inner {
+            content: Content::Object(ObjectCell::of_event(event)),
+            cause,
+            ownership,
+            size: EVENT_SIZE,
+        }))
+    }
+
     /// A value of `size` bytes that another client of etcd wrote.
     #[must_use]
     pub fn opaque(size: u64, cause: CauseId) -> Self {
@@ -105,9 +117,7 @@ impl Stored {
     /// The object with `revision` as its resourceVersion; `None` when it holds something else.
     #[must_use]
     pub fn object_at(&self, revision: Revision) -> Option<Object> {
-        let (stamp, object) = self.cell()?.stamped(revision);
-        // Another fork of the world may have applied the same value at another revision.
-        Some(if stamp == revision { object } else { with_revision(&object, revision) })
+        Some(self.cell()?.at(revision))
     }
 
     /// The object of an entry, with the revision of its last change.
@@ -173,7 +183,7 @@ impl Value for Stored {
 /// A copy of the object with this resourceVersion.
 pub(super) fn with_revision(object: &Object, revision: Revision) -> Object {
     let mut object = object.clone();
-    object.meta_mut().resource_version = Some(revision.to_string());
+    object.set_revision(revision.0);
     object
 }
 
@@ -186,7 +196,7 @@ fn estimate_size(record: &Record) -> u64 {
         Kind::Node => 3_500,
         Kind::Deployment | Kind::ReplicaSet => 1_400,
         Kind::EndpointSlice => 900,
-        Kind::Event => 500,
+        Kind::Event => EVENT_SIZE,
         _ => 300,
     };
     let map_size = |map: &std::collections::BTreeMap<String, String>| -> usize {
@@ -199,6 +209,5 @@ fn estimate_size(record: &Record) -> u64 {
         Object::Secret(secret) => secret.data.iter().flatten().map(|(key, value)| key.len() + value.0.len()).sum(),
         _ => 0,
     };
-    typical
-        + (data + map_size(object.meta().label_map()) + object.meta().annotations.as_ref().map_or(0, map_size)) as u64
+    typical + (data + map_size(object.label_map()) + object.common().annotations.as_ref().map_or(0, map_size)) as u64
 }

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use podlab_apiserver::{Body, CallId, DeleteOptions, Outcome, Request, Status, StreamChunk, User, Verb, WatchEvent};
 use podlab_engine::{Cause, CauseId, SimDuration, SimTime, Stream, Trace};
-use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object};
 
 use super::recorder::EventType;
@@ -156,8 +155,8 @@ impl Ctx<'_> {
 
     /// A request that deletes this object, in the background and with the default grace period of its kind.
     #[must_use]
-    pub fn deletion(&self, kind: Kind, metadata: &ObjectMeta) -> Request {
-        let request = self.request(Verb::Delete, kind, metadata.namespace()).named(metadata.name());
+    pub fn deletion(&self, kind: Kind, metadata: &impl Meta) -> Request {
+        let request = self.request(Verb::Delete, kind, metadata.namespace()).named(metadata.shared_name());
         request.body(Body::Delete(DeleteOptions::default()))
     }
 
@@ -166,7 +165,7 @@ impl Ctx<'_> {
     pub fn request_with(&self, verb: Verb, object: impl Into<Object>) -> Request {
         let object = object.into();
         let request = self.request(verb, object.kind(), object.namespace());
-        request.named(object.name()).body(Body::Object(object))
+        request.named(object.shared_name()).body(Body::Object(object))
     }
 
     pub fn cancel(&mut self, ticket: CallId) {

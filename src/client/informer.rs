@@ -214,7 +214,7 @@ impl Informer {
         }
         for object in listed.into_values() {
             let old = self.store.insert(object.clone());
-            let unchanged = old.as_ref().is_some_and(|old| old.meta().revision() == object.meta().revision());
+            let unchanged = old.as_ref().is_some_and(|old| old.revision() == object.revision());
             if !unchanged {
                 deltas.push(Delta { old, new: Some(object), cause: CauseId::NONE });
             }

@@ -3,16 +3,15 @@
 //! Models `staging/src/k8s.io/client-go/tools/record/event.go` (most components) and
 //! `tools/events/event_broadcaster.go` (the scheduler).
 
-use std::fmt::Write;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
 use podlab_apiserver::{Body, PatchType, Verb};
 use podlab_engine::{FastMap, SimDuration, SimTime};
-use podlab_model::core::{Event, EventSeries, EventSource, ObjectReference};
-use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, Object, time};
+use podlab_model::core::{EventSeries, ObjectReference};
+use podlab_model::pod_event::{self, Api, PodEvent, Report, Text, event_name, event_namespace};
+use podlab_model::{Kind, Meta, Object, Pod, time};
 
 use super::component::Ctx;
 use super::correlator::{Correlator, Occurrence, Verdict, hash};
@@ -61,6 +60,39 @@ struct Series {
     written_at: SimTime,
 }
 
+/// What an Event is about. Most Events need no [`ObjectReference`]: they are dropped, or are about a Pod.
+#[derive(Clone, Copy)]
+enum Subject<'a> {
+    /// With the path of a field, or an empty one.
+    Pod(&'a Pod, &'a str),
+    Object(&'a Object),
+    Reference(&'a ObjectReference),
+}
+
+impl<'a> Subject<'a> {
+    fn of(object: &'a Object) -> Self {
+        object.get::<Pod>().map_or(Self::Object(object), |pod| Self::Pod(pod, ""))
+    }
+
+    /// Namespace, name, UID and field path.
+    fn parts(self) -> [&'a str; 4] {
+        match self {
+            Self::Pod(pod, path) => [pod.metadata.namespace(), pod.metadata.name(), pod.metadata.uid(), path],
+            Self::Object(object) => [object.namespace(), object.name(), object.uid(), ""],
+            Self::Reference(about) => [&about.namespace, &about.name, &about.uid, &about.field_path]
+                .map(|field| field.as_deref().unwrap_or_default()),
+        }
+    }
+
+    fn reference(self) -> ObjectReference {
+        match self {
+            Self::Pod(pod, _) => pod_event::reference(Kind::Pod, &pod.metadata),
+            Self::Object(object) => reference(object),
+            Self::Reference(about) => about.clone(),
+        }
+    }
+}
+
 impl Recorder {
     /// A recorder for `source`: `replicaset-controller`, `kubelet`, `default-scheduler`.
     #[must_use]
@@ -77,12 +109,22 @@ impl Recorder {
         reason: &str,
         message: impl AsRef<str>,
     ) {
-        if ctx.writes_events(event_type) {
-            self.correlate(ctx, reference(object), event_type, reason, message.as_ref());
-        }
+        self.correlate(ctx, Subject::of(object), event_type, reason, message.as_ref());
     }
 
-    /// Records an event about a reference, which may name a field (`spec.containers{web}`).
+    /// Records an event about a field of a Pod (`spec.containers{web}`), or about the Pod if the path is empty.
+    pub fn pod_event(
+        &mut self,
+        ctx: &mut Ctx<'_>,
+        (pod, field_path): (&Pod, &str),
+        event_type: EventType,
+        reason: &str,
+        message: &str,
+    ) {
+        self.correlate(ctx, Subject::Pod(pod, field_path), event_type, reason, message);
+    }
+
+    /// Records an event about a reference.
     pub fn event_about(
         &mut self,
         ctx: &mut Ctx<'_>,
@@ -91,9 +133,7 @@ impl Recorder {
         reason: &str,
         message: impl AsRef<str>,
     ) {
-        if ctx.writes_events(event_type) {
-            self.correlate(ctx, regarding, event_type, reason, message.as_ref());
-        }
+        self.correlate(ctx, Subject::Reference(&regarding), event_type, reason, message.as_ref());
     }
 
     /// Records an event as the scheduler does, with the action that failed or succeeded.
@@ -107,7 +147,7 @@ impl Recorder {
         note: impl AsRef<str>,
     ) {
         if ctx.writes_events(event_type) {
-            self.write_series(ctx, reference(object), event_type, reason, note.as_ref(), action);
+            self.write_series(ctx, object, event_type, reason, note.as_ref(), action);
         }
     }
 
@@ -116,14 +156,15 @@ impl Recorder {
     fn write_series(
         &mut self,
         ctx: &mut Ctx<'_>,
-        regarding: ObjectReference,
+        object: &Object,
         event_type: EventType,
         reason: &str,
         note: &str,
         action: &'static str,
     ) {
-        let (uid, revision, now) = (text(&regarding.uid), text(&regarding.resource_version), ctx.now);
-        let key = hash([uid, revision, event_type.as_str(), reason, action]);
+        let (subject, now) = (Subject::of(object), ctx.now);
+        let key =
+            hash([object.uid(), &object.resource_version().unwrap_or_default(), event_type.as_str(), reason, action]);
         let is_running = |series: &Series| now.since(series.last_at) <= SERIES_FINISH;
         if let Some(series) = self.series.get_mut(&key).filter(|series| is_running(series)) {
             series.count += 1;
@@ -132,7 +173,7 @@ impl Recorder {
                 series.written_at = now;
                 let written =
                     EventSeries { count: Some(series.count), last_observed_time: Some(time::micro_time(now)) };
-                patch_event(ctx, &regarding, series.name, json!({"series": written}));
+                patch_event(ctx, subject, series.name, json!({"series": written}));
             }
             return;
         }
@@ -142,51 +183,57 @@ impl Recorder {
         }
         let name = next_name(&mut self.last_name, ctx);
         self.series.insert(key, Series { name, count: 1, last_at: now, written_at: now });
-        let mut event = new_event(&self.source, name, regarding, event_type, reason, note.to_owned());
-        event.event_time = Some(time::micro_time(now));
-        event.action = Some(action.to_owned());
-        event.reporting_instance = Some([&*self.source, "-", &ctx.identity.host].concat());
-        create_event(ctx, event);
+        self.create_event(ctx, subject, event_type, Api::Events { action }, Text::new("", reason, note));
     }
 
     /// Writes an event of `core/v1`: one with another message is another event, and the count is written at once.
     fn correlate(
         &mut self,
         ctx: &mut Ctx<'_>,
-        regarding: ObjectReference,
+        subject: Subject<'_>,
         event_type: EventType,
         reason: &str,
         message: &str,
     ) {
-        let [uid, name, field_path] = [&regarding.uid, &regarding.name, &regarding.field_path].map(text);
+        if !ctx.writes_events(event_type) {
+            return;
+        }
+        let [_, name, uid, field_path] = subject.parts();
         let occurrence = Occurrence { uid, name, field_path, event_type, reason, message };
         let Some(Verdict { log, is_combined }) = self.correlator.correlate(&occurrence, ctx.now) else { return };
-        let message = [if is_combined { "(combined from similar events): " } else { "" }, message].concat();
+        let combined = is_combined.then(|| format!("(combined from similar events): {message}"));
+        let message = combined.as_deref().unwrap_or(message);
         if let Some(name) = log.name {
             let patch = json!({"count": log.count, "lastTimestamp": time::time(ctx.now), "message": message});
-            return patch_event(ctx, &regarding, name, patch);
+            return patch_event(ctx, subject, name, patch);
         }
-        let name = *log.name.insert(next_name(&mut self.last_name, ctx));
-        let mut event = new_event(&self.source, name, regarding, event_type, reason, message);
-        event.first_timestamp = Some(time::time(log.first_at));
-        event.last_timestamp = Some(time::time(ctx.now));
-        event.count = Some(log.count);
-        // Only the kubelet sets its host name.
-        let host = Some(&*ctx.identity.host).filter(|host| !host.is_empty() && &*self.source == "kubelet");
-        event.reporting_instance = host.map(str::to_owned);
-        event.source =
-            Some(EventSource { component: Some(self.source.as_ref().to_owned()), host: host.map(str::to_owned) });
-        create_event(ctx, event);
+        log.name = Some(next_name(&mut self.last_name, ctx));
+        let api = Api::Core { count: log.count, first_at: log.first_at };
+        self.create_event(ctx, subject, event_type, api, Text::new(field_path, reason, message));
+    }
+
+    /// The Event gets the name that was made last.
+    fn create_event(&self, ctx: &mut Ctx<'_>, subject: Subject<'_>, event_type: EventType, api: Api, text: Text) {
+        let (source, host) = (Arc::clone(&self.source), Arc::clone(&ctx.identity.host));
+        let is_warning = event_type == EventType::Warning;
+        let report = Report { source, host, nanos: self.last_name, at: ctx.now, is_warning, api, text };
+        let request = if let Subject::Pod(pod, _) = subject
+            && let Some(pod) = pod.metadata.compact()
+        {
+            let request = ctx.request(Verb::Create, Kind::Event, pod.namespace());
+            let request = request.named(event_name(pod.name(), report.nanos));
+            request.body(Body::PodEvent(Box::new(PodEvent { pod: pod.clone(), report })))
+        } else {
+            ctx.request_with(Verb::Create, report.to_event(subject.reference()))
+        };
+        ctx.send_and_forget(request);
     }
 }
 
-fn text(field: &Option<String>) -> &str {
-    field.as_deref().unwrap_or_default()
-}
-
 /// Updates the count of an event that exists.
-fn patch_event(ctx: &mut Ctx<'_>, regarding: &ObjectReference, name: i64, patch: Value) {
-    let request = ctx.request(Verb::Patch, Kind::Event, event_namespace(regarding)).named(full_name(regarding, name));
+fn patch_event(ctx: &mut Ctx<'_>, subject: Subject<'_>, nanos: i64, patch: Value) {
+    let [namespace, name, ..] = subject.parts();
+    let request = ctx.request(Verb::Patch, Kind::Event, event_namespace(namespace)).named(event_name(name, nanos));
     ctx.send_and_forget(request.body(Body::Patch(PatchType::Strategic, patch)));
 }
 
@@ -199,57 +246,8 @@ fn next_name(last: &mut i64, ctx: &mut Ctx<'_>) -> i64 {
     *last
 }
 
-fn full_name(regarding: &ObjectReference, nanos: i64) -> String {
-    let object = text(&regarding.name);
-    let mut name = String::with_capacity(object.len() + 17);
-    name.push_str(object);
-    // Writing to a String cannot fail.
-    write!(name, ".{nanos:x}").unwrap_or_default();
-    name
-}
-
-fn new_event(
-    source: &str,
-    name: i64,
-    regarding: ObjectReference,
-    event_type: EventType,
-    reason: &str,
-    message: String,
-) -> Event {
-    let (name, namespace) = (Some(full_name(&regarding, name)), Some(event_namespace(&regarding).to_owned()));
-    Event {
-        metadata: ObjectMeta { name, namespace, ..ObjectMeta::default() },
-        involved_object: regarding,
-        type_: Some(event_type.as_str().to_owned()),
-        reason: Some(reason.to_owned()),
-        message: Some(message),
-        reporting_component: Some(source.to_owned()),
-        ..Event::default()
-    }
-}
-
-fn create_event(ctx: &mut Ctx<'_>, event: Event) {
-    let request = ctx.request_with(Verb::Create, event);
-    ctx.send_and_forget(request);
-}
-
-/// Events about cluster-scoped objects are in `default`.
-fn event_namespace(regarding: &ObjectReference) -> &str {
-    regarding.namespace.as_deref().filter(|namespace| !namespace.is_empty()).unwrap_or("default")
-}
-
 /// The reference by which an event names an object.
 #[must_use]
 pub fn reference(object: &Object) -> ObjectReference {
-    let kind = object.kind();
-    let meta = object.meta();
-    ObjectReference {
-        api_version: Some(kind.api_version()),
-        kind: Some(kind.name().to_owned()),
-        namespace: Some(meta.namespace().to_owned()).filter(|namespace| !namespace.is_empty()),
-        name: Some(meta.name().to_owned()),
-        uid: Some(meta.uid().to_owned()),
-        resource_version: meta.resource_version.clone(),
-        field_path: None,
-    }
+    pod_event::reference(object.kind(), object)
 }

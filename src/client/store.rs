@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use podlab_model::meta::is_same_text;
 use podlab_model::{Meta, Object, Pod, Resource};
 
 use super::index::Index;
@@ -25,7 +26,7 @@ impl Default for Store {
             free_slots: Vec::new(),
             names: NameIndex::default(),
             by_namespace: Index::by(|object| Some(object.namespace())),
-            by_owner: Index::by(|object| object.meta().controller().map(|owner| owner.uid.as_str())),
+            by_owner: Index::by(|object| object.controller().map(|owner| owner.uid.as_str())),
             by_node: Index::by(|object| Pod::of(object).map(|pod| pod.node_name()).filter(|node| !node.is_empty())),
         }
     }
@@ -118,5 +119,7 @@ impl Store {
 }
 
 fn is_named(slots: &[Option<Object>], slot: usize, namespace: &str, name: &str) -> bool {
-    slots[slot].as_ref().is_some_and(|object| object.name() == name && object.namespace() == namespace)
+    slots[slot]
+        .as_ref()
+        .is_some_and(|object| is_same_text(object.name(), name) && is_same_text(object.namespace(), namespace))
 }

@@ -82,7 +82,7 @@ impl Cluster {
     pub fn deletion_order(&self, key: &ObjectKey) -> Vec<(String, Option<DeletionCriterion>)> {
         let Some(caches) = self.leading_manager().map(ControllerManager::caches) else { return Vec::new() };
         let Some(object) = self.object(key) else { return Vec::new() };
-        let (flavor, name) = match (key.kind, object.meta().controller()) {
+        let (flavor, name) = match (key.kind, object.controller()) {
             (Kind::ReplicaSet, _) => (Flavor::ReplicaSet, key.name.to_string()),
             (Kind::ReplicationController, _) => (Flavor::ReplicationController, key.name.to_string()),
             (Kind::Pod, Some(owner)) if owner.kind == Kind::ReplicaSet.name() => {
@@ -93,7 +93,7 @@ impl Cluster {
             }
             (Kind::Deployment, _) => {
                 // With several ReplicaSets, as during a rollout, use the largest.
-                let sets = caches.controlled_by::<ReplicaSet>(object.meta().uid());
+                let sets = caches.controlled_by::<ReplicaSet>(object.uid());
                 let size = |rs: &&Arc<ReplicaSet>| rs.status.as_ref().map_or(0, |status| status.replicas);
                 let Some(largest) = sets.max_by_key(size) else { return Vec::new() };
                 (Flavor::ReplicaSet, largest.metadata.name().to_owned())

@@ -14,7 +14,7 @@ use podlab_model::metav1::{LabelSelector, ObjectMeta};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource, Selector};
 
 #[must_use]
-pub fn controller_uid(meta: &ObjectMeta) -> Option<&str> {
+pub fn controller_uid(meta: &impl Meta) -> Option<&str> {
     meta.controller().map(|owner| owner.uid.as_str())
 }
 
@@ -25,7 +25,7 @@ pub struct Orphans(BTreeMap<Arc<str>, BTreeSet<Arc<str>>>);
 impl Orphans {
     pub fn observe(&mut self, delta: &Delta) {
         let object = delta.object();
-        if !delta.is_removal() && object.meta().controller().is_none() {
+        if !delta.is_removal() && object.controller().is_none() {
             self.0.entry(object.namespace().into()).or_default().insert(object.name().into());
         } else if let Some(names) = self.0.get_mut(object.namespace()) {
             names.remove(object.name());

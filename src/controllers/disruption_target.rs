@@ -4,7 +4,7 @@
 
 use podlab_engine::SimTime;
 use podlab_model::core::PodCondition;
-use podlab_model::{Pod, time};
+use podlab_model::{Meta, Pod, time};
 
 /// The Pod with the condition; `None` when it has it already.
 #[must_use]
@@ -26,7 +26,7 @@ pub fn with_disruption_target(pod: &Pod, reason: &str, message: &str, now: SimTi
         reason: Some(reason.to_owned()),
         message: Some(message.to_owned()),
         last_transition_time: since.or(Some(time::time(now))),
-        observed_generation: pod.metadata.generation,
+        observed_generation: pod.metadata.common().generation,
         ..PodCondition::default()
     };
     let mut pod = pod.clone();

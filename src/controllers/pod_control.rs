@@ -76,7 +76,7 @@ impl PodControl {
         expectations: &mut Expectations,
         ctx: &Ctx<'_>,
     ) -> Vec<Call> {
-        self.to_delete = victims.iter().map(|pod| (pod.metadata.name().into(), pod.metadata.uid().into())).collect();
+        self.to_delete = victims.iter().map(|pod| (pod.metadata.shared_name(), pod.metadata.shared_uid())).collect();
         self.expect(expectations, ctx);
         let call = |pod: &Arc<Pod>| Call { request: ctx.deletion(Kind::Pod, &pod.metadata), tag };
         victims.iter().map(call).collect()

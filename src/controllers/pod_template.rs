@@ -4,23 +4,20 @@
 
 use std::sync::Arc;
 
-use podlab_model::core::{PodSpec, PodTemplateSpec};
+use podlab_model::core::PodTemplateSpec;
 use podlab_model::meta::controller_reference;
 use podlab_model::metav1::ObjectMeta;
-use podlab_model::{Kind, Meta, Pod, names};
+use podlab_model::{Kind, LazyMeta, Meta, Pod, names};
 
 #[derive(Clone, Debug)]
-pub struct PodTemplate {
-    metadata: ObjectMeta,
-    spec: Arc<PodSpec>,
-}
+pub struct PodTemplate(Pod);
 
 impl PodTemplate {
     /// The template of `owner`, an object of `kind`.
     #[must_use]
     pub fn new(template: &PodTemplateSpec, kind: Kind, owner: &ObjectMeta) -> Self {
         let own = template.metadata.clone().unwrap_or_default();
-        let metadata = ObjectMeta {
+        let mut metadata = LazyMeta::from(ObjectMeta {
             generate_name: Some(name_prefix(owner.name())),
             namespace: Some(owner.namespace().to_owned()),
             labels: own.labels,
@@ -28,13 +25,16 @@ impl PodTemplate {
             finalizers: own.finalizers,
             owner_references: Some(vec![controller_reference(kind, owner)]),
             ..ObjectMeta::default()
-        };
-        Self { metadata, spec: Arc::new(template.spec.clone().unwrap_or_default()) }
+        });
+        metadata.make_compact(Arc::new);
+        let mut pod = Pod::new(ObjectMeta::default(), template.spec.clone().unwrap_or_default());
+        pod.metadata = metadata;
+        Self(pod)
     }
 
     #[must_use]
     pub fn pod(&self) -> Pod {
-        Pod::new(self.metadata.clone(), Arc::clone(&self.spec))
+        self.0.clone()
     }
 }
 

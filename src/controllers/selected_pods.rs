@@ -43,7 +43,7 @@ impl<T: Default> SelectedPods<T> {
         for owner in owners.get(object.name()).into_iter().flatten() {
             by_owner.get_mut(owner).expect("an owner has a selection").dirty.insert(object.name().into());
         }
-        let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.meta().label_map()));
+        let [old, new] = [&delta.old, &delta.new].map(|side| side.as_ref().map(|object| object.label_map()));
         let Some(labels) = new.filter(|_| old != new) else { return };
         for selection in by_owner.values_mut() {
             if selection.selector.as_ref().is_some_and(|selector| selector.matches(labels)) {

@@ -46,7 +46,7 @@ impl Controller for TtlController {
             }
         }
         // Nodes get a changed value with their next update.
-        if delta.object().meta().annotation(ANNOTATION) != Some(self.seconds().as_str()) {
+        if delta.object().annotation(ANNOTATION) != Some(self.seconds().as_str()) {
             enqueue.add(delta.object().key());
         }
     }

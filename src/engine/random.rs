@@ -65,17 +65,26 @@ impl Stream {
 
     /// A version 4 UUID.
     pub fn uuid(&mut self) -> String {
+        uuid_text(self.uuid_bytes())
+    }
+
+    /// A version 4 UUID, for [`uuid_text`].
+    pub fn uuid_bytes(&mut self) -> [u8; 16] {
         let (high, low) = (self.bits(), self.bits());
-        // Formatted by hand for speed, since every object has a UID.
         let high = high & !0xf000 | 0x4000;
         let low = low & (u64::MAX >> 2) | 1 << 63;
-        let bytes = (u128::from(high) << 64 | u128::from(low)).to_be_bytes();
-        let mut text = vec![b'-'; 36];
-        for (byte, at) in bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34]) {
-            (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
-        }
-        String::from_utf8(text).expect("digits are ASCII")
+        (u128::from(high) << 64 | u128::from(low)).to_be_bytes()
     }
+}
+
+/// Formatted by hand for speed, since every object has a UID.
+#[must_use]
+pub fn uuid_text(bytes: [u8; 16]) -> String {
+    let mut text = vec![b'-'; 36];
+    for (byte, at) in bytes.into_iter().zip([0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34]) {
+        (text[at], text[at + 1]) = (HEX[usize::from(byte >> 4)], HEX[usize::from(byte & 0xf)]);
+    }
+    String::from_utf8(text).expect("digits are ASCII")
 }
 
 fn fnv1a(basis: u64, bytes: &[u8]) -> u64 {

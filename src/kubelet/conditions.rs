@@ -7,7 +7,7 @@ use std::sync::Arc;
 use podlab_machine::Machine;
 use podlab_model::metav1::Time;
 use podlab_model::pod_status::{CompactCondition, Extras, Reason, STANDARD_CONDITIONS};
-use podlab_model::{PodPhase, time};
+use podlab_model::{Meta, PodPhase, time};
 
 use super::container_slot::Role;
 use super::pod_worker::{PodWorker, Stage};
@@ -38,7 +38,7 @@ pub fn pod_conditions(
     };
     extras.first_conditions.extend(worker.pod.status.other_conditions().filter(|it| !is_own(&it.type_)).cloned());
     let expanded =
-        |(type_, value)| condition(worker, type_, value, scope).expand(type_, worker.pod.metadata.generation);
+        |(type_, value)| condition(worker, type_, value, scope).expand(type_, worker.pod.metadata.common().generation);
     extras.first_conditions.extend(first.into_iter().map(expanded));
     extras.last_condition = last.map(expanded);
 

@@ -263,7 +263,7 @@ impl Kubelet {
         if worker.resize.wanted.is_some() {
             scope.shared.resizes.insert(number);
         }
-        let rejection = match is_known || pod.is_terminal() || pod.metadata.deletion_timestamp.is_some() {
+        let rejection = match is_known || pod.is_terminal() || pod.metadata.is_terminating() {
             true => None,
             false => admission::admit(&worker, others(), &scope).err(),
         };
@@ -277,14 +277,14 @@ impl Kubelet {
             let message = scope.shared.cpus.allocate(&pod, scope.machine).err()?;
             Some(admission::Rejection { reason: "UnexpectedAdmissionError".to_owned(), message })
         });
-        self.numbers.insert(pod.metadata.uid().into(), number);
+        self.numbers.insert(pod.metadata.shared_uid(), number);
         self.workers.insert(number, Arc::new(worker));
         for victim in victims {
             self.with_worker(victim, host, ctx, preemption::preempt);
         }
         self.with_worker(number, host, ctx, |worker, scope| match rejection {
             Some(rejection) => worker.reject(&rejection, scope),
-            None if worker.pod.metadata.deletion_timestamp.is_some() => worker.terminate(scope),
+            None if worker.pod.metadata.is_terminating() => worker.terminate(scope),
             None => worker.sync(scope),
         });
     }

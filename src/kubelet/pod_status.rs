@@ -9,7 +9,7 @@ use podlab_machine::{ContainerState as RuntimeState, Machine};
 use podlab_model::core::{Container, ContainerStateTerminated, PodStatus};
 use podlab_model::pod_status::{CompactContainer, CompactStatus, ContainerList, Extras, Instance, State};
 use podlab_model::resources::{QosClass, qos_class};
-use podlab_model::{LazyPodStatus, PodPhase, time};
+use podlab_model::{LazyPodStatus, Meta, PodPhase, time};
 
 use super::conditions;
 use super::container_slot::{ContainerSlot, Role};
@@ -64,7 +64,7 @@ impl PodWorker {
             host_ip: scope.shared.config.address,
             pod_ip: self.last_ip.map(|ip| ip.to_string().into()),
             start_time: time::time(self.seen_at),
-            generation: self.pod.metadata.generation,
+            generation: self.pod.metadata.common().generation,
             conditions,
             containers,
             extras: (extras != Extras::default()).then(|| Box::new(extras)),
@@ -81,7 +81,7 @@ impl PodWorker {
             qos_class: Some(qos_class(&self.pod.spec).as_str().to_owned()),
             start_time: Some(time::time(self.seen_at)),
             conditions: self.pod.status.conditions.clone(),
-            observed_generation: self.pod.metadata.generation,
+            observed_generation: self.pod.metadata.common().generation,
             ..PodStatus::default()
         }
     }
@@ -124,7 +124,7 @@ impl PodWorker {
                 (_, Some(0)) => {}
                 _ if slot.is_done => {}
                 (_, Some(code)) if !restart_policy::should_restart_init(&self.pod, slot.spec(&self.pod), code) => {
-                    counts.failed_init |= self.pod.metadata.deletion_timestamp.is_none();
+                    counts.failed_init |= !self.pod.metadata.is_terminating();
                     counts.pending = true;
                 }
                 _ => counts.pending = true,
@@ -197,7 +197,7 @@ impl PodWorker {
         let code = state.exit_code;
         let restarts = match slot.role {
             Role::Init => restart_policy::should_restart_init(&self.pod, spec, code),
-            Role::Sidecar => self.pod.metadata.deletion_timestamp.is_none(),
+            Role::Sidecar => !self.pod.metadata.is_terminating(),
             Role::App => restart_policy::should_restart(&self.pod, spec, code),
             Role::Ephemeral => false,
         };

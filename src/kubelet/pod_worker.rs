@@ -336,18 +336,19 @@ impl PodWorker {
     /// The Pod has changed in the API.
     pub fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
         let pod = self.with_allocated_resources(ephemeral::merged(pod), scope);
-        let was_terminating = self.pod.metadata.deletion_timestamp.is_some();
-        let grace_before = self.pod.metadata.deletion_grace_period_seconds;
+        let was_terminating = self.pod.metadata.is_terminating();
+        let grace_before = self.pod.metadata.common().deletion_grace_period_seconds;
         let spec_changed = !Arc::ptr_eq(&self.pod.spec, &pod.spec) && self.pod.spec != pod.spec;
-        let labels_changed = self.pod.metadata.labels != pod.metadata.labels
-            || self.pod.metadata.annotations != pod.metadata.annotations;
+        let labels_changed = !self.pod.metadata.has_same_labels(&pod.metadata)
+            || (!self.pod.metadata.shares_common(&pod.metadata)
+                && self.pod.metadata.common().annotations != pod.metadata.common().annotations);
         self.pod = pod;
         self.add_ephemeral_slots();
         if spec_changed {
             self.requests = self.allocated_requests();
             self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         }
-        let meta = &self.pod.metadata;
+        let meta = self.pod.metadata.common();
         if meta.deletion_timestamp.is_some() && (!was_terminating || meta.deletion_grace_period_seconds != grace_before)
         {
             self.cause = cause;

@@ -12,7 +12,7 @@ use podlab_client::{Ctx, EventType};
 use podlab_machine::{Cgroup, Machine};
 use podlab_model::core::{Container, ResourceRequirements};
 use podlab_model::resources::{QosClass, Resources, pod_requests, qos_class};
-use podlab_model::{Pod, Quantity};
+use podlab_model::{Meta, Pod, Quantity};
 
 use super::admission;
 use super::conditions::ConditionValue;
@@ -121,7 +121,7 @@ impl PodWorker {
         };
         let is_wanted = self.stage == Stage::Sync
             && !Arc::ptr_eq(&before.spec, &pod.spec)
-            && pod.metadata.deletion_timestamp.is_none()
+            && !pod.metadata.is_terminating()
             && containers(&pod).any(differs);
         if !is_wanted {
             let was_pending = self.resize.pending.take().is_some();
@@ -345,7 +345,7 @@ fn resources_json(pod: &Pod, error: &str) -> String {
     let inits = inits.map(|all| format!("\"initContainers\":[{}],", list(all))).unwrap_or_default();
     let apps = &pod.spec.containers[..pod.spec.containers.len() - super::ephemeral::count(pod)];
     let error = if error.is_empty() { String::new() } else { format!(",\"error\":{}", serde_json::json!(error)) };
-    let generation = pod.metadata.generation.unwrap_or(0);
+    let generation = pod.metadata.common().generation.unwrap_or(0);
     format!("{{{inits}\"containers\":[{}],\"generation\":{generation}{error}}}", list(apps))
 }
 

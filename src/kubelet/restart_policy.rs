@@ -3,8 +3,8 @@
 //! Models `pkg/kubelet/container/helpers.go`, `ShouldContainerBeRestarted`, and the container-level rules of
 //! `pkg/api/v1/pod/util.go`.
 
-use podlab_model::Pod;
 use podlab_model::core::{Container, ContainerRestartRuleOnExitCodes};
+use podlab_model::{Meta, Pod};
 
 /// Source: `ContainerRestartRuleActionRestartAllContainers`.
 const RESTART_ALL: &str = "RestartAllContainers";
@@ -12,7 +12,7 @@ const RESTART_ALL: &str = "RestartAllContainers";
 /// Whether `container` is restarted after `exit_code`. Containers of a terminating Pod are not.
 #[must_use]
 pub fn should_restart(pod: &Pod, container: &Container, exit_code: i32) -> bool {
-    if pod.metadata.deletion_timestamp.is_some() {
+    if pod.metadata.is_terminating() {
         return false;
     }
     // The action `RestartAllContainers` restarts this container, too.
@@ -39,7 +39,7 @@ fn action(container: &Container, exit_code: i32) -> Option<&str> {
 /// Whether `exit_code` of `container` restarts all containers of the Pod.
 #[must_use]
 pub fn should_restart_all(pod: &Pod, container: &Container, exit_code: i32) -> bool {
-    pod.metadata.deletion_timestamp.is_none() && action(container, exit_code) == Some(RESTART_ALL)
+    !pod.metadata.is_terminating() && action(container, exit_code) == Some(RESTART_ALL)
 }
 
 /// Whether a container has a rule with the action `RestartAllContainers`.

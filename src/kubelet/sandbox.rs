@@ -107,11 +107,11 @@ impl PodWorker {
     fn sandbox_config(&self, scope: &mut Scope<'_, '_>) -> SandboxConfig {
         let (meta, spec) = (&self.pod.metadata, &self.pod.spec);
         let aliases = spec.host_aliases.as_deref().unwrap_or_default();
-        let name: Arc<str> = meta.name().into();
+        let name = meta.shared_name();
         let (hostname, domain) = (self.hostname(scope), self.domain(scope));
         SandboxConfig {
             namespace: meta.namespace().into(),
-            uid: meta.uid().into(),
+            uid: meta.shared_uid(),
             hostname: if hostname == name { Arc::clone(&name) } else { hostname },
             name,
             domain: if domain.is_empty() { Arc::default() } else { domain.into() },

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_client::CallId;
-use podlab_client::{Ctx, EventType, Informer, Recorder, Timer, reference};
+use podlab_client::{Ctx, EventType, Informer, Recorder, Timer};
 use podlab_engine::{CauseId, SimDuration, SimTime, VecMap};
 use podlab_machine::{ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId, SocketId, VolumePlugins};
 use podlab_model::core::{Node, ObjectReference};
-use podlab_model::{Kind, Object, Pod};
+use podlab_model::{Kind, Pod};
 
 use super::config::{KubeletConfig, NodeNetwork};
 use super::cpu_manager::CpuManager;
@@ -140,7 +140,7 @@ impl Scope<'_, '_> {
     }
 
     pub fn pod_event(&mut self, pod: &Arc<Pod>, event_type: EventType, reason: &str, message: impl AsRef<str>) {
-        self.shared.recorder.event(self.ctx, &Object::Pod(Arc::clone(pod)), event_type, reason, message);
+        self.shared.recorder.pod_event(self.ctx, (pod, ""), event_type, reason, message.as_ref());
     }
 
     /// An event about a field of a Pod, such as `spec.containers{web}`.
@@ -152,12 +152,7 @@ impl Scope<'_, '_> {
         reason: &str,
         message: impl AsRef<str>,
     ) {
-        if !self.ctx.writes_events(event_type) {
-            return;
-        }
-        let mut about = reference(&Object::Pod(Arc::clone(pod)));
-        about.field_path = Some(field);
-        self.shared.recorder.event_about(self.ctx, about, event_type, reason, message);
+        self.shared.recorder.pod_event(self.ctx, (pod, &field), event_type, reason, message.as_ref());
     }
 
     /// An event about the Node. The kubelet uses the name of the Node as its UID.

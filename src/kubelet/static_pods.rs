@@ -89,7 +89,7 @@ pub fn on_mirror(worker: &mut PodWorker, mirror: Option<Arc<Pod>>, scope: &mut S
     }
     let was_there = matches!(worker.source, Source::File { mirror: Some(_), .. });
     let is_gone = mirror.is_none();
-    if let Some(mirror) = mirror.as_ref().filter(|mirror| mirror.metadata.deletion_timestamp.is_some()) {
+    if let Some(mirror) = mirror.as_ref().filter(|mirror| mirror.metadata.is_terminating()) {
         delete_mirror(mirror, scope);
     }
     worker.source = Source::File { mirror, is_mirror_requested: false };

@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use podlab_client::{Body, DeleteOptions, Outcome, Reason, Subresource, Verb};
 use podlab_engine::SimDuration;
-use podlab_model::metav1::ObjectMeta;
 use podlab_model::{Kind, Meta, Object, Pod};
 
 use super::pod_worker::{PodWorker, Stage};
@@ -71,13 +70,10 @@ impl PodWorker {
             return;
         }
         let Some(api) = self.api_pod() else { return };
-        // The patch carries the status and the uid. Source: `pkg/util/pod/pod.go`, `preparePatchBytesForPodStatus`.
-        let ObjectMeta { name, namespace, uid, .. } = &api.metadata;
-        let [name, namespace, uid] = [name, namespace, uid].map(Clone::clone);
-        let metadata = ObjectMeta { name, namespace, uid, ..ObjectMeta::default() };
-        let pod = Pod::with_status_only(metadata, Arc::clone(&self.report.status));
+        // Of the patch, the status and the uid count. Source: `pkg/util/pod/pod.go`, `preparePatchBytesForPodStatus`.
+        let pod = Pod::with_status_only(api.metadata.clone(), Arc::clone(&self.report.status));
         let request = scope.ctx.request(Verb::Patch, Kind::Pod, pod.metadata.namespace());
-        let request = request.named(pod.metadata.name()).part(Subresource::Status);
+        let request = request.named(pod.metadata.shared_name()).part(Subresource::Status);
         let ticket = scope.ctx.send(request.body(Body::StatusOf(Object::Pod(Arc::new(pod)))));
         scope.shared.calls.insert(ticket, Call::Status(self.number));
         self.report.in_flight = Some(ticket);
@@ -108,7 +104,7 @@ impl PodWorker {
         let Some(api) = self.api_pod() else { return };
         let is_done = self.stage == Stage::Terminated && self.report.is_acknowledged && !self.report.is_delete_sent;
         let holds_volumes = !self.volumes.mounted.is_empty();
-        if !is_done || holds_volumes || self.is_gone || api.metadata.deletion_timestamp.is_none() {
+        if !is_done || holds_volumes || self.is_gone || !api.metadata.is_terminating() {
             return;
         }
         let uid = api.metadata.uid().into();

@@ -243,12 +243,7 @@ impl PodWorker {
         let wait = slot.restart_backoff.wait();
         let name = slot.spec(&self.pod).name.clone();
         let full = self.full_name();
-        let (pod_name, namespace) = (
-            self.pod.metadata.name.clone().unwrap_or_default(),
-            self.pod.metadata.namespace.clone().unwrap_or_default(),
-        );
-        let uid = self.pod.metadata.uid.clone().unwrap_or_default();
-        let message = format!("Back-off restarting failed container {name} in pod {pod_name}_{namespace}({uid})");
+        let message = format!("Back-off restarting failed container {name} in pod {full}");
         let field = self.slots[index].field_path(&self.pod);
         scope.field_event(&self.pod, field, EventType::Warning, "BackOff", message);
         let message = format!("back-off {wait} restarting failed container={name} pod={full}");

@@ -28,7 +28,7 @@ impl PodWorker {
 
     /// The grace period of the deletion, or of the eviction, or of the spec; at least one second.
     fn termination_grace(&self) -> u64 {
-        let of_deletion = self.pod.metadata.deletion_grace_period_seconds.map(|grace| grace.max(0) as u64);
+        let of_deletion = self.pod.metadata.common().deletion_grace_period_seconds.map(|grace| grace.max(0) as u64);
         let of_ending = self.termination.as_ref().and_then(|termination| termination.grace);
         of_deletion.or(of_ending).unwrap_or_else(|| self.spec_grace()).max(1)
     }

@@ -3,14 +3,14 @@
 //! Only this crate imports `k8s_openapi`; other crates use its re-exports, such as `model::core::Node`. Everything mirrors
 //! Kubernetes [`KUBERNETES_VERSION`].
 //!
-//! **Invariants.** An [`Object`] is shared and copy-on-write. Clones of a [`Pod`] share its spec and status, because a cluster
-//! can hold hundreds of thousands of Pods.
+//! **Invariants.** An [`Object`] is shared and copy-on-write. Clones of a [`Pod`] share its metadata, spec and status, because
+//! a cluster can hold hundreds of thousands of Pods.
 //!
-//! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
+//! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
 //! [`custom_kind`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats:
 //! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
 //! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
-//! [`packed`].
+//! [`packed`], [`pod_event`].
 
 pub mod age;
 pub mod api_types;
@@ -39,6 +39,7 @@ pub mod key;
 pub mod kind;
 mod kind_table;
 mod kinds;
+pub mod lazy_meta;
 pub mod meta;
 pub mod metrics;
 pub mod names;
@@ -51,6 +52,7 @@ pub mod packed;
 pub mod patch;
 pub mod per_pod_spec;
 pub mod pod;
+pub mod pod_event;
 pub mod pod_phase;
 pub mod pod_status;
 pub mod quantity;
@@ -74,6 +76,7 @@ pub use decode::{DecodeError, decode};
 pub use field_selector::FieldSelector;
 pub use key::ObjectKey;
 pub use kind::{Column, Kind, KindInfo, Scope};
+pub use lazy_meta::LazyMeta;
 pub use meta::Meta;
 pub use object::{Object, Resource};
 pub use pod::Pod;

@@ -11,7 +11,8 @@ use super::decode::DecodeError;
 use super::key::ObjectKey;
 use super::kind::Kind;
 use super::kinds::with_kinds;
-use super::meta::Meta;
+use super::meta::{Meta, delegate_meta};
+use super::pod::Pod;
 use super::value_reader::read;
 
 /// A kind known at compile time.
@@ -42,6 +43,7 @@ macro_rules! objects {
                 match self { $(Self::$kind(_) => Kind::$kind,)+ Self::Custom(object) => Kind::Custom(object.kind) }
             }
 
+            /// For a Pod this builds and keeps the API's type; the methods of [`Meta`] on the object do not.
             #[inline]
             #[must_use]
             pub fn meta(&self) -> &ObjectMeta {
@@ -131,10 +133,20 @@ macro_rules! objects {
 
 with_kinds!(objects);
 
+delegate_meta!(Object, |this| Pod::of(this)?.metadata.compact(), Object::meta);
+
 impl Object {
     #[must_use]
     pub fn key(&self) -> ObjectKey {
-        ObjectKey::new(self.kind(), self.namespace(), self.name())
+        ObjectKey::new(self.kind(), self.namespace(), self.shared_name())
+    }
+
+    /// Sets `resourceVersion`. Copy-on-write, as [`Self::meta_mut`].
+    pub fn set_revision(&mut self, revision: u64) {
+        match self {
+            Self::Pod(pod) => Arc::make_mut(pod).metadata.set_revision(revision),
+            _ => self.meta_mut().resource_version = Some(revision.to_string()),
+        }
     }
 
     /// Downcasts to a typed resource.
@@ -146,14 +158,14 @@ impl Object {
     #[inline]
     #[must_use]
     pub fn name(&self) -> &str {
-        self.meta().name()
+        Meta::name(self)
     }
 
     /// Empty for cluster-scoped objects.
     #[inline]
     #[must_use]
     pub fn namespace(&self) -> &str {
-        self.meta().namespace()
+        Meta::namespace(self)
     }
 }
 

@@ -1,4 +1,4 @@
-//! The Pod type, with a reference-counted spec and status that clones share.
+//! The Pod type, whose clones share metadata, spec and status.
 
 use std::borrow::Cow;
 use std::sync::{Arc, OnceLock};
@@ -8,6 +8,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::ObjectMeta;
 use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize};
 
+use super::lazy_meta::LazyMeta;
+use super::meta::Meta;
 use super::per_pod_spec::PerPodSpec;
 use super::pod_phase::PodPhase;
 use super::pod_status::LazyPodStatus;
@@ -17,7 +19,7 @@ use super::pod_status::LazyPodStatus;
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(from = "Wire")]
 pub struct Pod {
-    pub metadata: ObjectMeta,
+    pub metadata: LazyMeta,
     /// The spec without the [per-Pod fields](PerPodSpec). Modify it through [`Pod::spec_mut`].
     pub spec: Arc<PodSpec>,
     /// Modify it through [`Pod::status_mut`].
@@ -68,7 +70,7 @@ impl Serialize for Pod {
         let mut fields = serializer.serialize_struct("Pod", 5)?;
         fields.serialize_field("apiVersion", "v1")?;
         fields.serialize_field("kind", "Pod")?;
-        fields.serialize_field("metadata", &self.metadata)?;
+        fields.serialize_field("metadata", &*self.metadata.to_api())?;
         fields.serialize_field("spec", &*self.full_spec())?;
         fields.serialize_field("status", &*self.status.to_api())?;
         fields.end()
@@ -80,20 +82,32 @@ impl Pod {
     pub fn new(metadata: ObjectMeta, spec: impl Into<Arc<PodSpec>>) -> Self {
         let mut spec = spec.into();
         let own = PerPodSpec::extract(&mut spec);
-        Self::from_parts(metadata, spec, own)
+        Self::from_parts(metadata.into(), spec, own)
     }
 
     /// Like [`Pod::new`], for a spec whose per-Pod fields are already extracted.
-    pub fn from_parts(metadata: ObjectMeta, spec: Arc<PodSpec>, own: PerPodSpec) -> Self {
+    pub fn from_parts(metadata: LazyMeta, spec: Arc<PodSpec>, own: PerPodSpec) -> Self {
         Self { metadata, spec, status: empty_status(), own }
     }
 
     /// A Pod with an empty spec, for the kubelet's status updates.
     #[must_use]
-    pub fn with_status_only(metadata: ObjectMeta, status: Arc<LazyPodStatus>) -> Self {
+    pub fn with_status_only(metadata: LazyMeta, status: Arc<LazyPodStatus>) -> Self {
         static NO_SPEC: OnceLock<Arc<PodSpec>> = OnceLock::new();
         let spec = Arc::clone(NO_SPEC.get_or_init(Arc::default));
         Self { metadata, spec, status, own: PerPodSpec::default() }
+    }
+
+    /// Whether a reader has built the API's type of its metadata or status beside the compact form.
+    #[must_use]
+    pub fn is_expanded(&self) -> bool {
+        self.metadata.is_expanded() || self.status.is_expanded()
+    }
+
+    /// The same Pod without what [can be built again](Self::is_expanded).
+    #[must_use]
+    pub fn shrunk(&self) -> Self {
+        Self { status: LazyPodStatus::shrunk(&self.status), ..self.clone() }
     }
 
     #[must_use]
@@ -172,7 +186,7 @@ impl Pod {
     /// Neither terminal nor terminating; controllers count only active Pods.
     #[must_use]
     pub fn is_active(&self) -> bool {
-        !self.is_terminal() && self.metadata.deletion_timestamp.is_none()
+        !self.is_terminal() && !self.metadata.is_terminating()
     }
 
     #[must_use]

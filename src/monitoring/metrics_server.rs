@@ -103,7 +103,7 @@ impl MetricsServer {
         }
         let name = (pod.metadata.namespace().into(), pod.metadata.name().into());
         let (measured, containers) = self.points.pod(&name)?;
-        let metadata = metrics::metadata_for(&pod.metadata, pod.metadata.labels.clone(), now);
+        let metadata = metrics::metadata_for(&pod.metadata, pod.metadata.common().labels.clone(), now);
         PodMetrics { metadata, sample_window: measured, containers }.to_object()
     }
 }
@@ -117,7 +117,7 @@ fn apply_selectors(mut items: Vec<Object>, request: &Request) -> Result<Vec<Obje
     let bad_request = |error: String| Box::new(Status::bad_request(error));
     if let Some(text) = request.options.label_selector.as_deref().filter(|text| !text.is_empty()) {
         let selector = Selector::parse(text).map_err(|error| bad_request(error.to_string()))?;
-        items.retain(|item| selector.matches(item.meta().label_map()));
+        items.retain(|item| selector.matches(item.label_map()));
     }
     if let Some(text) = request.options.field_selector.as_deref().filter(|text| !text.is_empty()) {
         let selector = FieldSelector::parse(text).map_err(|error| bad_request(error.to_string()))?;

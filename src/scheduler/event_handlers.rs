@@ -51,7 +51,7 @@ impl Scheduler {
         };
         let (mut old, new) = (live(&delta.old), live(&delta.new));
         if let (Some(before), Some(after)) = (&old, &new)
-            && before.metadata.uid != after.metadata.uid
+            && !before.metadata.has_same_uid(&after.metadata)
         {
             self.pod_removed(before, ctx);
             old = None;
@@ -99,7 +99,7 @@ impl Scheduler {
             None => ClusterEvent::PodAssigned(info),
             Some(old)
                 if is_same(&old.spec, &info.pod.spec)
-                    && old.metadata.labels == info.pod.metadata.labels
+                    && old.metadata.has_same_labels(&info.pod.metadata)
                     && known.is_none_or(|known| known.requests == info.demand.requests) =>
             {
                 return;

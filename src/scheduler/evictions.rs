@@ -9,7 +9,7 @@ use serde_json::json;
 
 use podlab_client::{Body, CallId, Ctx, DeleteOptions, EventType, Outcome, PatchType, Subresource, Verb};
 use podlab_engine::CauseId;
-use podlab_model::{Kind, Object, time};
+use podlab_model::{Kind, Meta, Object, time};
 
 use super::component::Scheduler;
 use super::pod_info::PodInfo;
@@ -45,7 +45,7 @@ impl Scheduler {
             self.clear_nomination(&other, ctx);
         }
         for victim in candidate.victims {
-            if victim.pod.metadata.deletion_timestamp.is_some() {
+            if victim.pod.metadata.is_terminating() {
                 continue;
             }
             let ticket = ctx.send(disruption_request(&victim, ctx));
@@ -90,7 +90,7 @@ fn disruption_request(victim: &PodInfo, ctx: &Ctx<'_>) -> podlab_client::Request
         "type": "DisruptionTarget", "status": "True", "reason": VICTIM_REASON,
         "message": format!("{scheduler}: preempting to accommodate a higher priority pod"),
         "lastProbeTime": null, "lastTransitionTime": time::time(ctx.now),
-        "observedGeneration": victim.pod.metadata.generation,
+        "observedGeneration": victim.pod.metadata.common().generation,
     });
     let request = ctx.request(Verb::Patch, Kind::Pod, victim.namespace()).named(victim.name());
     let patch = json!({"status": {"conditions": [condition]}});

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use podlab_client::{Body, Ctx, EventType, PatchType, Subresource, Verb};
-use podlab_model::{Kind, Object, time};
+use podlab_model::{Kind, Meta, Object, time};
 
 use super::component::Scheduler;
 use super::decision::{AttemptOutcome, PreemptionInfo};
@@ -140,7 +140,7 @@ impl Scheduler {
             status["conditions"] = json!([{
                 "type": "PodScheduled", "status": "False", "reason": reason, "message": message,
                 "lastProbeTime": null, "lastTransitionTime": since.unwrap_or_else(|| time::time(ctx.now)),
-                "observedGeneration": pod.pod.metadata.generation,
+                "observedGeneration": pod.pod.metadata.common().generation,
             }]);
         }
         match &nomination {

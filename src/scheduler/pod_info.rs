@@ -24,7 +24,7 @@ impl PodInfo {
     }
 
     pub(super) fn with_demand(pod: Arc<Pod>, demand: Arc<Demand>) -> Self {
-        Self { uid: pod.metadata.uid().into(), pod, demand }
+        Self { uid: pod.metadata.shared_uid(), pod, demand }
     }
 
     #[must_use]

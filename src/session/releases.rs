@@ -51,7 +51,7 @@ pub fn releases(cluster: &Cluster) -> Vec<Release> {
         return Vec::new();
     }
     let mut pods = cluster.all::<Pod>();
-    pods.sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.name.clone()));
+    pods.sort_by_key(|pod| (pod.metadata.created_at(), pod.metadata.shared_name()));
     let mut services = cluster.all::<Service>();
     // In the order of creation. The resource version decides between Services of the same second.
     services.sort_by_key(|service| {
@@ -100,7 +100,7 @@ fn workload(cluster: &Cluster, pod: &Pod) -> Option<ObjectKey> {
     let kind = Kind::from_gvk(&owner.api_version, &owner.kind)?;
     let key = ObjectKey::new(kind, pod.metadata.namespace(), owner.name.as_str());
     let above = cluster.object(&key).and_then(|object| {
-        let owner = object.meta().controller()?.clone();
+        let owner = object.controller()?.clone();
         Some(ObjectKey::new(Kind::from_gvk(&owner.api_version, &owner.kind)?, &*key.namespace, owner.name.as_str()))
     });
     Some(above.unwrap_or(key))

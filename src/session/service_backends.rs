@@ -114,7 +114,7 @@ fn backend(cluster: &Cluster, pod: &Pod, ports: &[ServicePort]) -> Backend {
         pod: key_of(pod),
         node: pod.node_name().to_owned(),
         ip: pod.ip().to_owned(),
-        is_ready: pod.is_ready() && pod.metadata.deletion_timestamp.is_none(),
+        is_ready: pod.is_ready() && !pod.metadata.is_terminating(),
         ports: ports.iter().map(|port| port_state(pod, port, sandbox)).collect(),
     }
 }

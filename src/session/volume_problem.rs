@@ -71,7 +71,7 @@ impl VolumeChain<'_> {
     #[must_use]
     pub fn last_event(&self, events: &[Object]) -> Option<String> {
         let claim = self.claim.as_ref().filter(|claim| !is_bound(claim)).map(|claim| &claim.metadata);
-        let pod = self.user.filter(|(pod, _)| pod.has_phase(PodPhase::Pending)).map(|(pod, _)| &pod.metadata);
+        let pod = self.user.filter(|(pod, _)| pod.has_phase(PodPhase::Pending)).map(|(pod, _)| &*pod.metadata);
         let uid = &claim.or(pod)?.uid;
         let own = events.iter().filter_map(Event::of).filter(|event| event.involved_object.uid == *uid);
         let is_warning = |event: &Event| event.type_.as_deref() == Some("Warning");
@@ -145,7 +145,7 @@ impl VolumeChain<'_> {
 
     fn awaits_mount(&self, pod: &Pod) -> bool {
         let mut workers = self.cluster.node(pod.node_name()).into_iter().flat_map(|node| node.kubelet.workers());
-        let worker = workers.find(|worker| worker.pod.metadata.uid == pod.metadata.uid);
+        let worker = workers.find(|worker| worker.pod.metadata.has_same_uid(&pod.metadata));
         worker
             .zip(self.user)
             .is_none_or(|(worker, (_, volume))| !worker.volumes.mounted.contains_key(volume.name.as_str()))

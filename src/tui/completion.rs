@@ -77,7 +77,7 @@ fn containers(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
 
 fn labels(context: &ScreenContext<'_>, words: &[&str]) -> Vec<String> {
     let kind = words.iter().skip(1).find_map(|word| Kind::from_word(word)).unwrap_or(Kind::Pod);
-    let labels = objects(context, kind, words).into_iter().flat_map(|object| object.meta().labels.iter().flatten());
+    let labels = objects(context, kind, words).into_iter().flat_map(|object| object.label_map());
     labels.map(|(key, value)| format!("{key}={value}")).collect()
 }
 

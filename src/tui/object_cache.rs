@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use podlab_engine::{FastMap, SimTime};
-use podlab_model::{Kind, Meta, Object, Pod, Resource};
+use podlab_model::{Kind, Object, Pod, Resource};
 use podlab_session::access::Credentials;
 use podlab_session::{Cluster, Session};
 
@@ -72,6 +72,6 @@ impl ObjectCache {
 
     #[must_use]
     pub fn namespaces(&self, cluster: &Cluster) -> Vec<String> {
-        self.objects(Kind::Namespace, cluster).iter().map(|object| object.meta().name().to_owned()).collect()
+        self.objects(Kind::Namespace, cluster).iter().map(|object| object.name().to_owned()).collect()
     }
 }

@@ -37,7 +37,7 @@ pub fn lease(context: &ScreenContext<'_>, states: &[ComponentState]) -> Option<(
 #[must_use]
 pub fn grace_period(context: &ScreenContext<'_>, output: &str) -> Option<u64> {
     let ends = context.objects(Kind::Pod).iter().filter_map(|pod| {
-        let end = time::sim_time(pod.meta().deletion_timestamp.as_ref()?.0);
+        let end = time::sim_time(pod.common().deletion_timestamp.as_ref()?.0);
         output.contains(&format!("pod \"{}\" deleted", pod.name())).then_some(end)
     });
     ends.max().map(|end| seconds_until(context, end)).filter(|seconds| *seconds > 0)

@@ -187,7 +187,7 @@ pub(super) fn resolve_backend(cluster: &Cluster, target: &ResourcePath) -> Resul
     let selector = spec.and_then(|spec| spec.selector.as_ref()).map(Selector::from_labels);
     let pods = cluster.all::<Pod>();
     let ready_pods = pods.iter().filter(|pod| {
-        let labels = pod.metadata.labels.clone().unwrap_or_default();
+        let labels = pod.metadata.common().labels.clone().unwrap_or_default();
         pod.metadata.namespace() == target.namespace
             && pod.is_ready()
             && selector.as_ref().is_some_and(|selector| selector.matches(&labels))

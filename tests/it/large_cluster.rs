@@ -1,7 +1,5 @@
 //! A cluster that is large enough to pack its history and Events shows the same as a small one.
 
-use std::borrow::Cow;
-
 use podlab::apiserver::Stored;
 use podlab::engine::SimDuration;
 use podlab::etcd::KeyRange;
@@ -12,13 +10,16 @@ use podlab::session::bench::{self, Bench};
 use crate::ha::kubectl;
 
 #[test]
-fn goals_and_tables_leave_the_status_of_a_running_pod_compact() {
+fn components_goals_and_tables_leave_a_running_pod_compact() {
     let mut session = Session::open(bench::scenario(8, 1, 160).unwrap().into(), 1).unwrap();
     session.run_for(SimDuration::from_secs(60));
     let mut cluster = session.cluster().clone();
     assert_eq!(kubectl(&mut cluster, "get pods").matches(" Running ").count(), 160);
-    let is_compact = |pod: &Pod| matches!(pod.status.to_api(), Cow::Owned(_));
+    let is_compact =
+        |pod: &Pod| pod.status.compact().is_some() && pod.metadata.compact().is_some() && !pod.is_expanded();
     assert_eq!(cluster.count::<Pod>(|pod| pod.metadata.namespace() == "default" && is_compact(pod)), 160);
+    let pods = cluster.all::<Pod>();
+    assert!(pods.iter().all(|pod| pod.metadata.shares_common(&pods[0].metadata)));
 }
 
 #[test]

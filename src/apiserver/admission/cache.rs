@@ -40,11 +40,15 @@ pub(crate) struct AdmittedPod {
 }
 
 impl AdmissionCache {
+    pub(crate) fn is_active(&self, namespace: &str) -> bool {
+        self.active_namespaces.contains(namespace)
+    }
+
     /// Whether other Pods may be submitted exactly like this one. A controller sends its Pods with one shared spec.
     pub(crate) fn may_repeat(pod: &Pod, request: &Request) -> bool {
-        pod.metadata.generate_name.is_some()
-            && pod.metadata.name.is_none()
-            && pod.metadata.managed_fields.is_none()
+        pod.metadata.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty())
+            && pod.metadata.name().is_empty()
+            && pod.metadata.common().managed_fields.is_none()
             && pod.node().is_none()
             && request.options.field_manager.is_none()
             && Arc::strong_count(&pod.spec) > 1
@@ -62,7 +66,7 @@ impl AdmissionCache {
         if self.templates.len() >= TEMPLATES_MAX {
             self.templates.clear();
         }
-        self.templates.insert(before.metadata.generate_name.clone().unwrap_or_default(), pod);
+        self.templates.insert(before.metadata.common().generate_name.clone().unwrap_or_default(), pod);
     }
 
     /// If an equal Pod has been admitted, makes the same of this one, with the same draws from `random`.
@@ -73,7 +77,8 @@ impl AdmissionCache {
         now: SimTime,
         random: &mut Stream,
     ) -> Option<Ownership> {
-        let known = self.templates.get_mut(pod.metadata.generate_name.as_deref()?)?;
+        let (_, prefix, known) = self.templates.get_full_mut(pod.metadata.common().generate_name.as_deref()?)?;
+        let metadata = known.admitted.metadata.compact()?;
         let is_equal = Arc::ptr_eq(&known.user, &request.user) && Arc::ptr_eq(&known.submitted.spec, &pod.spec);
         if !is_equal
             || *request.namespace != *known.admitted.metadata.namespace()
@@ -84,8 +89,8 @@ impl AdmissionCache {
         let pod = Arc::make_mut(pod);
         (pod.spec, pod.status) = (Arc::clone(&known.admitted.spec), Arc::clone(&known.admitted.status));
         pod.set_token_volume([TOKEN_VOLUME_PREFIX, &random.name_suffix(TOKEN_VOLUME_SUFFIX_LENGTH)].concat());
-        registry::fill_for_create(&mut pod.metadata, now, random);
-        pod.metadata.generation = known.admitted.metadata.generation;
+        let uid = random.uuid();
+        pod.metadata = metadata.sibling(&registry::generate_name(prefix, random), &uid, now).into();
         known.ownership = known.ownership.created_again(now);
         Some(known.ownership.clone())
     }

@@ -128,7 +128,7 @@ fn mutate_built_in(object: &mut Object, old: Option<&Object>, ctx: &mut Admissio
 pub(super) fn validate(object: &Object, old: Option<&Object>, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
     let limit_ranges_apply = match (object, old) {
         (Object::Pod(_), old) => old.is_none() || ctx.request.subresource == Subresource::Resize,
-        (Object::PersistentVolumeClaim(_), old) => !old.is_some_and(|old| old.meta().is_terminating()),
+        (Object::PersistentVolumeClaim(_), old) => !old.is_some_and(|old| old.is_terminating()),
         _ => false,
     };
     if limit_ranges_apply {

@@ -19,7 +19,7 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
     if request.namespace.is_empty() || request.kind == Kind::Namespace {
         return Ok(());
     }
-    if ctx.cache.as_ref().is_some_and(|cache| cache.active_namespaces.contains(&request.namespace)) {
+    if ctx.cache.as_ref().is_some_and(|cache| cache.is_active(&request.namespace)) {
         return Ok(());
     }
     let Some(namespace) = lookup::<Namespace>(ctx.store, "", &request.namespace) else {

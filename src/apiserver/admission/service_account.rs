@@ -11,7 +11,7 @@ use podlab_model::core::{
     VolumeProjection,
 };
 use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH};
-use podlab_model::{Kind, Pod};
+use podlab_model::{Kind, Meta, Pod};
 
 use super::{AdmissionCtx, display_name, lookup};
 
@@ -25,7 +25,7 @@ const MODE: i32 = 0o644;
 const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 pub(super) fn admit(pod: &mut Pod, ctx: &mut AdmissionCtx<'_>) -> Result<(), Box<Status>> {
-    let is_mirror = pod.metadata.annotations.as_ref().is_some_and(|all| all.contains_key(MIRROR_ANNOTATION));
+    let is_mirror = pod.metadata.common().annotations.as_ref().is_some_and(|all| all.contains_key(MIRROR_ANNOTATION));
     if is_mirror {
         return Ok(());
     }

@@ -61,7 +61,7 @@ impl Tokens {
         }
         let issued = time::timestamp(now).as_second();
         let mut private = json!({"namespace": request.namespace,
-            "serviceaccount": {"name": request.name, "uid": account.meta().uid()}});
+            "serviceaccount": {"name": request.name, "uid": account.uid()}});
         let mut expires = issued + ttl;
         if let Some(bound) = &bound {
             bound.add_claims(&mut private, store);
@@ -75,7 +75,7 @@ impl Tokens {
             PRIVATE_CLAIM: private, "nbf": issued, "sub": user_name(&request.namespace, &request.name)});
         token_request.metadata.name = Some(request.name.to_string());
         token_request.metadata.namespace = Some(request.namespace.to_string());
-        token_request.metadata.uid = Some(account.meta().uid().to_owned());
+        token_request.metadata.uid = Some(account.uid().to_owned());
         token_request.metadata.creation_timestamp = Some(time::time(now));
         let expiration = now + SimDuration::from_secs(ttl.unsigned_abs());
         token_request.status = Some(TokenRequestStatus {
@@ -186,7 +186,7 @@ impl BoundObject {
                 return Err(Box::new(Status::bad_request(message)));
             }
         }
-        let uid = object.meta().uid();
+        let uid = object.uid();
         if let Some(given) = reference.uid.as_deref().filter(|given| !given.is_empty() && *given != uid) {
             let reason = format!(
                 "the UID in the bound object reference ({given}) does not match the UID in record. The object might have been \
@@ -199,7 +199,7 @@ impl BoundObject {
     }
 
     fn add_claims(&self, private: &mut Value, store: &Store<Stored>) {
-        let reference = |object: &Object| json!({"name": object.name(), "uid": object.meta().uid()});
+        let reference = |object: &Object| json!({"name": object.name(), "uid": object.uid()});
         private[self.field] = reference(&self.object);
         if let Some(pod) = Pod::of(&self.object)
             && let Ok(node) = find(Kind::Node, "", pod.node_name(), store)
@@ -219,12 +219,12 @@ fn user_from_claims(claims: &Value, store: &Store<Stored>) -> Result<User, Strin
         // A token from a node has no UID; it is of the account that existed when it was issued.
         let account = find(Kind::ServiceAccount, &namespace, &name, store).ok()?;
         let created = account.meta().creation_timestamp.as_ref()?.0.as_second();
-        (created <= claims["iat"].as_i64()?).then(|| account.meta().uid().to_owned())
+        (created <= claims["iat"].as_i64()?).then(|| account.uid().to_owned())
     });
     let uid = uid.unwrap_or_default();
     let still_exists = |kind: Kind, name: &str, uid: &str| {
         let object = find(kind, &namespace, name, store).ok();
-        object.is_some_and(|object| object.meta().uid() == uid)
+        object.is_some_and(|object| object.uid() == uid)
     };
     if !still_exists(Kind::ServiceAccount, &name, &uid) {
         return Err("[invalid bearer token, service account token has been invalidated]".into());
@@ -264,7 +264,7 @@ fn legacy_user(token: &str, claims: &Value, store: &Store<Stored>) -> Result<Use
         return Err("[invalid bearer token, service account token has been invalidated]".into());
     }
     let account = find(Kind::ServiceAccount, namespace, name, store).ok();
-    if account.is_none_or(|account| account.meta().uid() != uid) {
+    if account.is_none_or(|account| account.uid() != uid) {
         return Err("[invalid bearer token, service account token has been invalidated]".into());
     }
     let mut groups = groups_of(namespace);

@@ -181,7 +181,7 @@ fn client_side_applied_fields(
     shape: MergeSchema<'_>,
     kind: Kind,
 ) -> Option<FieldSet> {
-    let text = live.meta().annotation(LAST_APPLIED).filter(|text| !text.is_empty())?;
+    let text = live.annotation(LAST_APPLIED).filter(|text| !text.is_empty())?;
     let applied: Value = serde_json::from_str(text).ok()?;
     if applied["apiVersion"].as_str() != Some(&kind.api_version()) {
         return None;

@@ -73,8 +73,13 @@ impl Ownership {
         let created = Self::default().with_record(writer, None, to);
         // An object with no fields set has no manager. Only kinds that are likely to be empty are checked.
         let may_be_empty = matches!(sent.kind(), Kind::ServiceAccount | Kind::ConfigMap | Kind::Node | Kind::Endpoints);
-        let may_be_empty = may_be_empty && sent.meta().label_map().is_empty();
+        let may_be_empty = may_be_empty && sent.label_map().is_empty();
         if may_be_empty && created.managers(sent).is_empty() { Self::default() } else { created }
+    }
+
+    /// The ownership of a new object that is stored as it was sent.
+    pub(crate) fn of_creator(writer: Writer) -> Self {
+        Self::default().with_record(writer, None, None)
     }
 
     /// The ownership of an equal object that the same manager creates at `now`. `self` must be that of a new object.

@@ -6,9 +6,8 @@ use crate::pod_interner::PodInterner;
 use crate::stored::{Record, Stored};
 use podlab_engine::CauseId;
 use podlab_model::core::PodSpec;
-use podlab_model::metav1::ObjectMeta;
 use podlab_model::per_pod_spec::PerPodSpec;
-use podlab_model::{LazyPodStatus, Object, Pod};
+use podlab_model::{LazyMeta, LazyPodStatus, Meta, Object, Pod};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Snapshot {
@@ -23,7 +22,7 @@ pub(crate) enum Snapshot {
 #[derive(Debug)]
 pub(crate) struct PodSnapshot {
     /// `None` where labels, annotations, owners and finalizers are those of the next state.
-    meta: Option<Box<ObjectMeta>>,
+    meta: Option<Box<LazyMeta>>,
     spec: Arc<PodSpec>,
     status: Arc<LazyPodStatus>,
     own: PerPodSpec,
@@ -43,7 +42,7 @@ impl Snapshot {
         let Object::Pod(pod) = object else {
             return Self::Object(Stored::new(Record::Object(object.clone()), CauseId::NONE));
         };
-        let meta = next.filter(|next| !same_meta(object.meta(), next.meta())).map(|_| Box::new(pod.metadata.clone()));
+        let meta = next.filter(|next| !same_meta(object, *next)).map(|_| Box::new(pod.metadata.clone()));
         let spec = match next {
             Some(Object::Pod(next)) if Arc::ptr_eq(&next.spec, &pod.spec) => Arc::clone(&pod.spec),
             _ => interner.intern_submitted_spec(pod),
@@ -59,7 +58,8 @@ impl Snapshot {
             Self::Next => next.clone(),
             Self::Pod(snapshot) => {
                 let PodSnapshot { meta, spec, status, own } = &**snapshot;
-                let meta = meta.as_ref().map_or_else(|| next.meta().clone(), |meta| (**meta).clone());
+                let next = next.get::<Pod>().expect("a Pod stays a Pod");
+                let meta = meta.as_deref().unwrap_or(&next.metadata).clone();
                 let mut pod = Pod::from_parts(meta, Arc::clone(spec), own.clone());
                 pod.status = Arc::clone(status);
                 pod.into()
@@ -69,9 +69,11 @@ impl Snapshot {
 }
 
 /// Whether the client-writable metadata is equal.
-pub(crate) fn same_meta(one: &ObjectMeta, other: &ObjectMeta) -> bool {
-    one.labels == other.labels
-        && one.annotations == other.annotations
-        && one.owner_references == other.owner_references
-        && one.finalizers == other.finalizers
+pub(crate) fn same_meta(one: &impl Meta, other: &impl Meta) -> bool {
+    let (one, other) = (one.common(), other.common());
+    one.shares_common(other)
+        || one.labels == other.labels
+            && one.annotations == other.annotations
+            && one.owner_references == other.owner_references
+            && one.finalizers == other.finalizers
 }

@@ -1,13 +1,19 @@
 //! Events. Source: `pkg/registry/core/event/strategy.go`, `pkg/apis/core/validation/events.go`.
 
 use crate::field_errors::Errors;
-use podlab_model::Meta;
+use podlab_model::{Meta, names};
 use podlab_model::core::Event;
+use podlab_model::pod_event::PodEvent;
 
 use super::Strategy;
 
 /// In bytes. Source: `NoteLengthLimit`.
 const MESSAGE_MAX: usize = 1024;
+
+/// True if it is known that an Event about a stored Pod is valid. Its name is that of the Pod with a dot and digits.
+pub(crate) fn is_valid(name: &str, event: &PodEvent) -> bool {
+    event.report.text.message().len() <= MESSAGE_MAX && name.len() <= names::SUBDOMAIN_LENGTH_MAX
+}
 
 impl Strategy for Event {
     const IS_STORED_AS_SENT: bool = true;

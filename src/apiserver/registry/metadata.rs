@@ -26,7 +26,7 @@ fn has_empty(meta: &ObjectMeta) -> bool {
 
 /// Removes empty lists and maps, as `omitempty` does.
 pub(super) fn drop_empty(object: &mut Object) {
-    if !has_empty(object.meta()) {
+    if !has_empty(object.common()) {
         return;
     }
     let meta = object.meta_mut();
@@ -48,9 +48,13 @@ pub(crate) fn fill_for_create(meta: &mut ObjectMeta, now: SimTime, random: &mut 
     if meta.name().is_empty()
         && let Some(prefix) = meta.generate_name.as_deref().filter(|prefix| !prefix.is_empty())
     {
-        let end = prefix.char_indices().nth(GENERATED_BASE_MAX).map_or(prefix.len(), |(at, _)| at);
-        meta.name = Some([&prefix[..end], &random.name_suffix(GENERATED_SUFFIX_LENGTH)].concat());
+        meta.name = Some(generate_name(prefix, random));
     }
+}
+
+pub(crate) fn generate_name(prefix: &str, random: &mut Stream) -> String {
+    let end = prefix.char_indices().nth(GENERATED_BASE_MAX).map_or(prefix.len(), |(at, _)| at);
+    [&prefix[..end], &random.name_suffix(GENERATED_SUFFIX_LENGTH)].concat()
 }
 
 pub(super) fn validate<S: Strategy>(object: &S, errors: &mut Errors) {

@@ -60,7 +60,7 @@ mod deployment;
 mod devices;
 mod endpoint_slice;
 mod endpoints;
-mod event;
+pub(crate) mod event;
 mod flow_control;
 mod horizontal_pod_autoscaler;
 mod ingress;
@@ -111,7 +111,7 @@ use podlab_model::{Meta, Object, Resource, names, with_kinds};
 use super::field_errors::Errors;
 use super::status::Status;
 
-pub(super) use metadata::fill_for_create;
+pub(super) use metadata::{fill_for_create, generate_name};
 pub(super) use priority_class::SYSTEM_CLASSES;
 pub(super) use service::ServiceSpecExt;
 

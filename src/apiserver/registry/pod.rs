@@ -93,8 +93,8 @@ fn sync_pod_ips(status: &mut Arc<LazyPodStatus>) {
 
 /// Equality that skips the comparison of shared `Arc`s.
 pub(crate) fn same_content(one: &Pod, other: &Pod) -> bool {
-    one.metadata == other.metadata
-        && (Arc::ptr_eq(&one.status, &other.status) || one.status == other.status)
+    (Arc::ptr_eq(&one.status, &other.status) || one.status == other.status)
+        && one.metadata == other.metadata
         && (Arc::ptr_eq(&one.spec, &other.spec) || one.spec == other.spec)
         && one.per_pod_spec() == other.per_pod_spec()
 }

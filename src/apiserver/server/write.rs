@@ -203,7 +203,7 @@ impl ApiServer {
         if write.has_generated_name {
             status.message.push_str(", the server was not able to generate a unique name for the object");
         }
-        if live.as_deref().and_then(Stored::read).is_some_and(|object| object.meta().is_terminating()) {
+        if live.as_deref().and_then(Stored::read).is_some_and(|object| object.is_terminating()) {
             status.message.insert_str(0, "object is being deleted: ");
         }
         self.reject(&pending, Box::new(status), ctx);

@@ -5,6 +5,7 @@ mod custom_resources;
 mod lifecycle;
 mod listing;
 mod managed_fields;
+mod pod_events;
 mod refusals;
 mod statuses;
 mod watching;

@@ -8,12 +8,14 @@ use crate::admission::cache::{AdmissionCache, AdmittedPod};
 use crate::admission::resource_quota::{self, Charge};
 use crate::allocation::{self, AllocationChanges};
 use crate::managed_fields::Ownership;
-use crate::request::Payload;
+use crate::pack_queue::KEYS_MIN;
+use crate::request::{Body, Payload};
 use crate::status::Status;
 use crate::stored::{Record, Stored};
 use crate::{decode, registry, storage_key};
 use podlab_etcd::Txn;
-use podlab_model::{Kind, Object};
+use podlab_model::pod_event::{PodEvent, StoredPodEvent};
+use podlab_model::{Kind, Meta, Object};
 
 use super::{Reply, Step, TakenBody, Write, WriteCtx};
 
@@ -26,6 +28,9 @@ struct Reservations {
 
 /// Runs a new object through every stage before etcd.
 pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
+    if let Some(step) = create_pod_event(ctx) {
+        return Ok(step);
+    }
     let owned_body = ctx.owned_body.take();
     let is_owned = owned_body.is_some();
     let mut object = match owned_body {
@@ -39,6 +44,25 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>) -> Result<Step, Box<Status>> {
             Err(status)
         }
     }
+}
+
+/// In a large cluster, stores an Event about a Pod as its recorder sent it. `None` unless it is known to pass admission and
+/// validation unchanged.
+fn create_pod_event(ctx: &mut WriteCtx<'_>) -> Option<Step> {
+    let request = &ctx.inbound.request;
+    let Body::PodEvent(event) = &request.body else { return None };
+    let is_admitted = ctx.admission_cache.as_ref()?.is_active(&request.namespace);
+    if !is_admitted || ctx.store.key_count() < KEYS_MIN || !registry::event::is_valid(&request.name, event) {
+        return None;
+    }
+    let mut event = PodEvent::clone(event);
+    ctx.interner.intern_event_text(&mut event.report.text.joined);
+    let event = StoredPodEvent { event, uid: ctx.random.uuid_bytes(), created_at: ctx.now };
+    let ownership = ctx.interner.event_ownership(ctx.writer());
+    let cause = ctx.record_cause_of("create", || request.key(), None, String::new);
+    let key = storage_key::for_object(Kind::Event, &request.namespace, &request.name);
+    let txn = Txn::create(key.clone(), Stored::of_event(event, cause, ownership), ctx.lease);
+    Some(Write { txn, key, has_generated_name: false, body: None, reply: Reply::Written, charges: Vec::new() }.into())
 }
 
 /// Creates the object that server-side apply produced.
@@ -94,6 +118,7 @@ fn admit(object: &mut Object, ctx: &mut WriteCtx<'_>) -> Result<Reservations, Bo
     if let Object::Pod(pod) = object {
         Arc::make_mut(pod).spec = ctx.interner.intern_stored_spec(pod);
     }
+    ctx.interner.intern_metadata(object);
     let allocations = match object {
         Object::Service(service) => allocation::allocate(Arc::make_mut(service), None, ctx.store, ctx.random, ctx.now)?,
         _ => AllocationChanges::default(),
@@ -119,7 +144,7 @@ fn build_txn(
         return Ok(Payload::Object(ctx.for_response(object, &ownership)).into());
     }
     ctx.converter().convert_for_storage(&mut object)?;
-    let has_generated_name = object.meta().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
+    let has_generated_name = object.common().generate_name.as_ref().is_some_and(|prefix| !prefix.is_empty());
     let cause = ctx.record_cause("create", &object, None, String::new);
     let key = storage_key::for_object(object.kind(), object.namespace(), object.name());
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
@@ -145,10 +170,10 @@ fn check_names(object: &mut Object, ctx: &WriteCtx<'_>) -> Result<(), Box<Status
     } else if object.meta().namespace.is_some() {
         object.meta_mut().namespace = None;
     }
-    if object.meta().resource_version.as_ref().is_some_and(|revision| !revision.is_empty()) {
+    if object.resource_version().is_some_and(|revision| !revision.is_empty()) {
         return Err(Box::new(Status::bad_request("resourceVersion should not be set on objects to be created")));
     }
-    if object.name().is_empty() && object.meta().generate_name.is_none() && !request.name.is_empty() {
+    if object.name().is_empty() && object.common().generate_name.is_none() && !request.name.is_empty() {
         object.meta_mut().name = Some(request.name.to_string());
     }
     Ok(())

@@ -56,7 +56,7 @@ pub(crate) fn attempt(ctx: &mut WriteCtx<'_>, current: &CurrentEntry) -> Result<
         return Ok(remove(ctx, entry, object, verb));
     }
     mark_terminating(&mut object, grace, ctx);
-    if old.meta().is_terminating() && object == old {
+    if old.is_terminating() && object == old {
         // The object is already terminating and nothing changed: return it without a write.
         let waiting = Payload::Object(ctx.for_response(old.clone(), entry.value.ownership()));
         return Ok(if is_eviction { super::binding::created_status() } else { waiting }.into());
@@ -88,7 +88,7 @@ fn add_cleanup_finalizer(definition: &mut CustomResourceDefinition, ctx: &WriteC
 
 /// Whether an object that is being deleted has nothing left to wait for.
 pub(super) fn is_removable(object: &Object) -> bool {
-    let meta = object.meta();
+    let meta = object.common();
     if !meta.is_terminating() || meta.finalizers.as_ref().is_some_and(|finalizers| !finalizers.is_empty()) {
         return false;
     }
@@ -155,7 +155,7 @@ fn success(object: &Object) -> Status {
         name: object.name().to_owned(),
         group: info.group.to_owned(),
         kind: info.plural.to_owned(),
-        uid: object.meta().uid().to_owned(),
+        uid: object.uid().to_owned(),
         ..Details::default()
     };
     Status { details: Some(Box::new(details)), ..Status::new(200, Reason::Unknown, "") }
@@ -163,19 +163,19 @@ fn success(object: &Object) -> Status {
 
 fn check_preconditions(old: &Object, options: &DeleteOptions) -> Result<(), Box<Status>> {
     let key = old.key();
-    if let Some(uid) = options.uid.as_deref().filter(|uid| *uid != old.meta().uid()) {
+    if let Some(uid) = options.uid.as_deref().filter(|uid| *uid != old.uid()) {
         let reason = format!(
             "the UID in the precondition ({uid}) does not match the UID in record ({}). The object might have been \
              deleted and then recreated",
-            old.meta().uid()
+            old.uid()
         );
         return Err(precondition_failed(&key, &reason));
     }
-    if let Some(revision) = options.resource_version.filter(|revision| *revision != old.meta().revision()) {
+    if let Some(revision) = options.resource_version.filter(|revision| *revision != old.revision()) {
         let reason = format!(
             "the ResourceVersion in the precondition ({revision}) does not match the ResourceVersion in record ({}). \
              The object might have been modified",
-            old.meta().revision()
+            old.revision()
         );
         return Err(precondition_failed(&key, &reason));
     }
@@ -201,7 +201,7 @@ fn default_propagation(old: &Object, ctx: &mut WriteCtx<'_>) -> Option<Propagati
                        or set propagationPolicy=Orphan to suppress this warning";
         ctx.warnings.push(warning.into());
     }
-    let has_policy = old.meta().has_finalizer(ORPHAN_FINALIZER) || old.meta().has_finalizer(FOREGROUND_FINALIZER);
+    let has_policy = old.has_finalizer(ORPHAN_FINALIZER) || old.has_finalizer(FOREGROUND_FINALIZER);
     (!has_policy).then_some(Propagation::Orphan)
 }
 
@@ -230,7 +230,7 @@ fn grace_period_seconds(object: &Object, options: &DeleteOptions) -> i64 {
     let requested = options.grace_period_seconds.or(pod.spec.termination_grace_period_seconds).unwrap_or(30);
     // A negative period becomes 1 s, so that the deletion still goes through the kubelet.
     let requested = if requested < 0 { 1 } else { requested };
-    match (pod.metadata.deletion_grace_period_seconds, options.grace_period_seconds) {
+    match (pod.metadata.common().deletion_grace_period_seconds, options.grace_period_seconds) {
         // A later deletion changes the grace period only by asking for a shorter one.
         (Some(before), None) => before,
         (Some(before), Some(_)) => requested.min(before),
@@ -282,7 +282,7 @@ fn set_disruption_condition(pod: &mut Pod, ctx: &WriteCtx<'_>) {
         reason: Some("EvictionByEvictionAPI".into()),
         message: Some("Eviction API: evicting".into()),
         last_transition_time: Some(time::time(ctx.now)),
-        observed_generation: pod.metadata.generation,
+        observed_generation: pod.metadata.common().generation,
         ..PodCondition::default()
     };
     let conditions = pod.status_mut().conditions.get_or_insert_default();

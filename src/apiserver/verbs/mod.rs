@@ -22,8 +22,8 @@ use std::sync::Arc;
 
 use podlab_engine::{Cause, CauseId, SimTime, Stream, Trace};
 use podlab_etcd::{Key, KeyValue, LeaseId, Revision, Store, Txn};
-use podlab_model::Object;
 use podlab_model::feature_gates::FeatureGates;
+use podlab_model::{Object, ObjectKey};
 
 use super::admission::AdmissionCtx;
 use super::admission::cache::AdmissionCache;
@@ -149,6 +149,17 @@ impl WriteCtx<'_> {
         entry: Option<&KeyValue<Stored>>,
         text: impl FnOnce() -> String,
     ) -> CauseId {
+        self.record_cause_of(verb, || object.key(), entry, text)
+    }
+
+    /// Like [`Self::record_cause`], without the object.
+    pub(super) fn record_cause_of(
+        &mut self,
+        verb: &'static str,
+        key: impl FnOnce() -> ObjectKey,
+        entry: Option<&KeyValue<Stored>>,
+        text: impl FnOnce() -> String,
+    ) -> CauseId {
         if let Some(cause) = *self.cause {
             return cause;
         }
@@ -157,7 +168,7 @@ impl WriteCtx<'_> {
             // Most texts are empty, and the default needs no allocation.
             let text = Some(text()).filter(|text| !text.is_empty()).map(Arc::from).unwrap_or_default();
             // The trace is never shortened, and most of a long one is the renewals of the same leases.
-            let path = object.key().path();
+            let path = key().path();
             let known = entry.and_then(|entry| self.trace.get(entry.value.cause())).map(|cause| &cause.object);
             let object = known.filter(|known| ***known == *path).map_or_else(|| path.as_str().into(), Arc::clone);
             let actor = Arc::clone(&self.inbound.actor);

@@ -7,7 +7,7 @@ use crate::managed_fields::{Managers, Ownership, Submitted, SubmittedManagers, W
 use crate::request::Subresource;
 use crate::stored::Stored;
 use podlab_etcd::KeyValue;
-use podlab_model::Object;
+use podlab_model::{Meta, Object};
 
 use super::WriteCtx;
 
@@ -37,14 +37,14 @@ impl WriteCtx<'_> {
         }
     }
 
-    fn writer(&self) -> Writer {
+    pub(super) fn writer(&self) -> Writer {
         let subresource = subresource_name(self.inbound.request.subresource);
         Writer { manager: self.field_manager(), subresource, now: self.now }
     }
 
     /// `object` must be defaulted but not yet admitted.
     pub(super) fn ownership_after_create(&mut self, object: &mut Object) -> Ownership {
-        let submitted = if object.meta().managed_fields.is_some() {
+        let submitted = if object.common().managed_fields.is_some() {
             SubmittedManagers::take(object.meta_mut())
         } else {
             SubmittedManagers::Keep
@@ -80,7 +80,7 @@ impl WriteCtx<'_> {
 
     /// Removes `managedFields` from a submitted object. They are ignored in a subresource request.
     pub(super) fn take_submitted_managers(&self, object: &mut Object) -> SubmittedManagers {
-        if object.meta().managed_fields.is_none() {
+        if object.common().managed_fields.is_none() {
             return SubmittedManagers::Keep;
         }
         let submitted = SubmittedManagers::take(object.meta_mut());

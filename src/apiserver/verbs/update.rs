@@ -44,7 +44,7 @@ fn patch_status(
     old: &Object,
     sent: &Object,
 ) -> Result<Step, Box<Status>> {
-    if sent.kind() != old.kind() || (!sent.meta().uid().is_empty() && sent.meta().uid() != old.meta().uid()) {
+    if sent.kind() != old.kind() || (!sent.uid().is_empty() && !sent.has_same_uid(old)) {
         return Err(uid_precondition(sent, old));
     }
     let mut object = registry::with_status_of(old, sent);
@@ -195,6 +195,7 @@ pub(super) fn store(
     }
     ctx.converter().convert_for_storage(&mut object)?;
     ownership.deduplicate(&object);
+    ctx.interner.intern_metadata(&mut object);
     let cause = ctx.record_cause(verb, &object, Some(entry), || super::summary::describe_change(old, &object));
     let etcd_key = Arc::clone(&entry.key);
     let lease = if object.kind() == Kind::Event { ctx.lease } else { None };
@@ -266,8 +267,8 @@ fn uid_precondition(object: &Object, old: &Object) -> Box<Status> {
         "StorageError: invalid object, Code: 4, Key: {}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: \
          UID in precondition: {}, UID in object meta: {}",
         storage_key::for_object(key.kind, &key.namespace, &key.name),
-        object.meta().uid(),
-        old.meta().uid()
+        object.uid(),
+        old.uid()
     );
     Box::new(Status::conflict(key.kind, &key.name, &reason))
 }

@@ -40,6 +40,11 @@ impl Index {
         }
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        self.cluster_wide.is_empty()
+            && [&self.by_namespace, &self.by_name, &self.by_node].iter().all(|all| all.is_empty())
+    }
+
     /// Calls `visit` once for each watch that may match the change.
     pub(super) fn for_each_candidate(&self, change: &Change, mut visit: impl FnMut(WatchId)) {
         let object = change.object();

@@ -177,6 +177,12 @@ impl Watches {
     /// from its connection at once.
     pub(super) fn fan_out(&mut self, events: &[Event<Stored>], effects: &mut Vec<Effect>) {
         for event in events {
+            // Mostly nobody watches Events, and to read one may mean to build it.
+            if event.key.starts_with(storage_key::prefix(Kind::Event))
+                && self.index.get(&Kind::Event).is_none_or(Index::is_empty)
+            {
+                continue;
+            }
             let Some(change) = Change::from_event(event, || events.iter().find_map(deletion_cause).unwrap_or_default())
             else {
                 continue;

@@ -72,7 +72,7 @@ impl Controller for CronJobController {
             enqueue.add(object.key());
             return;
         }
-        let Some(owner) = object.meta().controller().filter(|owner| owner.kind == Kind::CronJob.name()) else { return };
+        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::CronJob.name()) else { return };
         let cron = caches.get::<CronJob>(object.namespace(), &owner.name);
         if cron.is_some_and(|cron| cron.metadata.uid() == owner.uid) {
             enqueue.add(ObjectKey::new(Kind::CronJob, object.namespace(), owner.name.as_str()));

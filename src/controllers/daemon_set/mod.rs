@@ -215,7 +215,7 @@ impl DaemonSetController {
         if !delta.is_removal() {
             enqueue_adopters::<DaemonSet>(object, |set| Some(&set.spec.as_ref()?.selector), caches, enqueue);
         }
-        let Some(owner) = object.meta().controller().filter(|owner| owner.kind == Kind::DaemonSet.name()) else {
+        let Some(owner) = object.controller().filter(|owner| owner.kind == Kind::DaemonSet.name()) else {
             return;
         };
         let key = ObjectKey::new(Kind::DaemonSet, object.namespace(), owner.name.as_str());
@@ -225,9 +225,9 @@ impl DaemonSetController {
             if delta.old.is_none() {
                 self.expectations.creation_observed(&key);
             }
-            let was_ending = delta.old.as_ref().is_some_and(|old| old.meta().deletion_timestamp.is_some());
-            if delta.is_removal() || (object.meta().deletion_timestamp.is_some() && !was_ending) {
-                self.expectations.deletion_observed(&key, object.meta().uid());
+            let was_ending = delta.old.as_ref().is_some_and(|old| old.is_terminating());
+            if delta.is_removal() || (object.is_terminating() && !was_ending) {
+                self.expectations.deletion_observed(&key, object.uid());
             }
             let min_ready = set.spec.as_ref().and_then(|spec| spec.min_ready_seconds).unwrap_or(0);
             if min_ready > 0 && Pod::of(object).is_some_and(|pod| pod.is_ready()) {

@@ -165,7 +165,7 @@ impl DaemonSetState {
 
     /// The first Pod of an old revision and the first of the current one that are not being deleted.
     fn old_and_new<'p>(&self, pods: &'p [Arc<Pod>]) -> (Option<&'p Arc<Pod>>, Option<&'p Arc<Pod>>) {
-        let mut staying = pods.iter().filter(|pod| pod.metadata.deletion_timestamp.is_none());
+        let mut staying = pods.iter().filter(|pod| !pod.metadata.is_terminating());
         (staying.clone().find(|pod| !self.is_updated(pod)), staying.find(|pod| self.is_updated(pod)))
     }
 
@@ -230,7 +230,7 @@ impl DaemonSetState {
 
     /// Deletes the surplus Pods of a node. Source: `podsShouldBeOnNode`.
     fn manage_node(&self, name: &str, node_pods: &NodePods, steps: &mut Steps) {
-        let ending = |pod: &&Arc<Pod>| pod.metadata.deletion_timestamp.is_some();
+        let ending = |pod: &&Arc<Pod>| pod.metadata.is_terminating();
         if node_pods.fit == NodeFit::ShouldNotRun {
             steps.delete.extend(node_pods.pods.iter().filter(|pod| !ending(pod)).cloned());
             return;

@@ -145,9 +145,9 @@ impl Controller for EndpointsController {
         };
         let verb = match outcome {
             Ok(response) => {
-                let written = response.object().map_or(0, |object| object.meta().revision());
-                if call.request.verb == Verb::Update && written != sent.meta().revision() {
-                    self.replaced.insert(key.clone(), sent.meta().revision());
+                let written = response.object().map_or(0, |object| object.revision());
+                if call.request.verb == Verb::Update && written != sent.revision() {
+                    self.replaced.insert(key.clone(), sent.revision());
                 }
                 return Verdict::Continue;
             }

@@ -121,9 +121,9 @@ fn address(pod: &Pod, service: &Service) -> EndpointAddress {
         hostname: slice.hostname,
         target_ref: Some(ObjectReference {
             kind: Some("Pod".into()),
-            namespace: pod.metadata.namespace.clone(),
-            name: pod.metadata.name.clone(),
-            uid: pod.metadata.uid.clone(),
+            namespace: pod.metadata.common().namespace.clone(),
+            name: Some(pod.metadata.name().to_owned()),
+            uid: Some(pod.metadata.uid().to_owned()),
             ..ObjectReference::default()
         }),
     }

@@ -34,9 +34,9 @@ pub fn endpoint(pod: &Pod, node: Option<&Node>, service: &Service) -> Endpoint {
         }),
         target_ref: Some(ObjectReference {
             kind: Some("Pod".to_owned()),
-            namespace: pod.metadata.namespace.clone(),
-            name: pod.metadata.name.clone(),
-            uid: pod.metadata.uid.clone(),
+            namespace: pod.metadata.common().namespace.clone(),
+            name: Some(pod.metadata.name().to_owned()),
+            uid: Some(pod.metadata.uid().to_owned()),
             ..ObjectReference::default()
         }),
         hints: hints(service, name.as_deref(), zone.as_deref()).filter(|_| is_ready),
@@ -131,7 +131,7 @@ pub fn differs(old: &Pod, new: &Pod) -> bool {
 pub(crate) fn is_affected(change: &PodChange) -> bool {
     match [&change.old, &change.new].map(|side| side.as_deref().filter(|pod| is_eligible(pod))) {
         [None, None] => false,
-        [Some(old), Some(new)] => old.metadata.uid != new.metadata.uid || differs(old, new),
+        [Some(old), Some(new)] => !old.metadata.has_same_uid(&new.metadata) || differs(old, new),
         _ => true,
     }
 }

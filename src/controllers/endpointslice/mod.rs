@@ -251,7 +251,7 @@ pub(super) fn on_pod(delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
     let (old, new) = (delta.old.as_ref().and_then(Pod::of), delta.new.as_ref().and_then(Pod::of));
     if let (Some(old), Some(new)) = (old, new)
         && !endpoint::differs(old, new)
-        && old.metadata.labels == new.metadata.labels
+        && old.metadata.has_same_labels(&new.metadata)
     {
         return;
     }

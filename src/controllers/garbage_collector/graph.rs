@@ -51,38 +51,37 @@ impl Graph {
     }
 
     pub fn add(&mut self, object: &Object) {
-        let (meta, key) = (object.meta(), self.key_of(object));
-        self.absent.retain(|uid| **uid != *meta.uid());
-        for owner in meta.owners() {
+        let key = self.key_of(object);
+        self.absent.retain(|uid| **uid != *object.uid());
+        for owner in object.owners() {
             let dependents = Arc::make_mut(&mut self.dependents).entry(owner.uid.as_str().into()).or_default();
             Arc::make_mut(dependents).insert(key.clone());
         }
-        Arc::make_mut(&mut self.nodes).insert(meta.uid().into(), key);
+        Arc::make_mut(&mut self.nodes).insert(object.shared_uid(), key);
     }
 
     /// Shares the text of the namespace with the previous object, which mostly has the same.
     fn key_of(&self, object: &Object) -> ObjectKey {
         match self.nodes.last().filter(|(_, last)| *last.namespace == *object.namespace()) {
-            Some((_, last)) => ObjectKey::new(object.kind(), Arc::clone(&last.namespace), object.name()),
+            Some((_, last)) => ObjectKey::new(object.kind(), Arc::clone(&last.namespace), object.shared_name()),
             None => object.key(),
         }
     }
 
     pub fn remove(&mut self, object: &Object) {
-        let (meta, key) = (object.meta(), object.key());
-        Arc::make_mut(&mut self.nodes).swap_remove(meta.uid());
-        if self.dependents.contains_key(meta.uid()) {
-            self.add_absent(meta.uid().into());
+        Arc::make_mut(&mut self.nodes).swap_remove(object.uid());
+        if self.dependents.contains_key(object.uid()) {
+            self.add_absent(object.shared_uid());
         }
-        self.forget_owners(meta, &key);
+        self.forget_owners(object, &object.key());
     }
 
     pub fn change_owners(&mut self, old: &Object, new: &Object) {
-        self.forget_owners(old.meta(), &old.key());
+        self.forget_owners(old, &old.key());
         self.add(new);
     }
 
-    fn forget_owners(&mut self, meta: &ObjectMeta, key: &ObjectKey) {
+    fn forget_owners(&mut self, meta: &impl Meta, key: &ObjectKey) {
         for owner in meta.owners() {
             let by_owner = Arc::make_mut(&mut self.dependents);
             if let Some(dependents) = by_owner.get_mut(owner.uid.as_str()) {
@@ -120,7 +119,7 @@ impl Graph {
     /// The dependents that block the foreground deletion of an owner.
     pub fn blockers<'a>(&'a self, uid: &'a str, caches: &'a Caches) -> impl Iterator<Item = &'a Object> {
         let blocks = move |object: &&Object| {
-            object.meta().owners().iter().any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true))
+            object.owners().iter().any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true))
         };
         self.dependents(uid).filter_map(|key| cached(key, caches)).filter(blocks)
     }
@@ -128,7 +127,7 @@ impl Graph {
     /// Whether all owners exist and are not being deleted in the foreground.
     #[must_use]
     pub fn is_settled(&self, object: &Object, caches: &Caches) -> bool {
-        object.meta().owners().iter().all(|owner| {
+        object.owners().iter().all(|owner| {
             let Some(key) = self.nodes.get(owner.uid.as_str()) else { return false };
             let in_reach = key.namespace.is_empty() || *key.namespace == *object.namespace();
             in_reach && cached(key, caches).is_some_and(|owner| !is_deleting_dependents(owner.meta()))

@@ -81,7 +81,7 @@ impl Controller for GarbageCollector {
     fn on_change(&mut self, delta: &Delta, caches: &Caches, enqueue: &mut Enqueue) {
         self.graph.observe_definition(delta);
         match (&delta.old, &delta.new) {
-            (Some(old), Some(new)) if old.meta().uid() == new.meta().uid() => {
+            (Some(old), Some(new)) if old.has_same_uid(new) => {
                 self.on_update(old, new, caches, enqueue);
             }
             (old, new) => {
@@ -116,7 +116,7 @@ impl Controller for GarbageCollector {
             owners: BTreeMap::new(),
             blocked: self.graph.blockers(uid, caches).next().is_some(),
             has_dependents: dependents().next().is_some(),
-            in_cycle: dependents().any(|one| is_deleting_dependents(one.meta())),
+            in_cycle: dependents().any(|one| is_deleting_dependents(one.common())),
             orphans: if is_orphaning(meta) { dependents().cloned().collect() } else { Vec::new() },
         };
         self.syncs.insert(key.clone(), sync);
@@ -134,7 +134,7 @@ impl Controller for GarbageCollector {
     ) -> Verdict {
         let sync = self.syncs.get_mut(key).expect("calls are made by a sync");
         match (call.tag, outcome) {
-            (ITEM, Ok(response)) => sync.item = response.object().filter(|item| item.meta().uid() == sync.uid).cloned(),
+            (ITEM, Ok(response)) => sync.item = response.object().filter(|item| item.uid() == sync.uid).cloned(),
             (ACT, Ok(_)) => {}
             (OWNER.., Ok(response)) => {
                 let (index, found) = (call.tag - OWNER, response.object());
@@ -180,13 +180,13 @@ impl Controller for GarbageCollector {
 
 impl GarbageCollector {
     fn on_update(&mut self, old: &Object, new: &Object, caches: &Caches, enqueue: &mut Enqueue) {
-        if old.meta().owner_references != new.meta().owner_references {
+        if old.owners() != new.owners() {
             self.graph.change_owners(old, new);
             if !self.graph.is_settled(new, caches) {
                 enqueue.add(new.key());
             }
             // A former owner may have waited for this dependent.
-            for owner in old.meta().owners() {
+            for owner in old.owners() {
                 self.enqueue_waiting(owner, caches, enqueue);
             }
         }
@@ -215,10 +215,10 @@ impl GarbageCollector {
     /// Enqueues an object, and if necessary its dependents, when its foreground deletion or orphaning begins.
     fn on_transition(&self, old: Option<&Object>, new: &Object, enqueue: &mut Enqueue) {
         let begins = |waits: fn(&podlab_model::metav1::ObjectMeta) -> bool| {
-            waits(new.meta()) && !old.is_some_and(|old| waits(old.meta()))
+            waits(new.common()) && !old.is_some_and(|old| waits(old.common()))
         };
         if begins(is_deleting_dependents) {
-            for dependent in self.graph.dependents(new.meta().uid()) {
+            for dependent in self.graph.dependents(new.uid()) {
                 enqueue.add(dependent.clone());
             }
             enqueue.add(new.key());
@@ -229,7 +229,7 @@ impl GarbageCollector {
 
     /// Reports owners in another namespace, which are invalid.
     fn report_unreachable_owners(&self, object: &Object, recorder: &mut Recorder, ctx: &mut Ctx<'_>) {
-        for owner in object.meta().owners() {
+        for owner in object.owners() {
             let Some(found) = self.graph.find(&owner.uid) else { continue };
             if found.namespace.is_empty() || *found.namespace == *object.namespace() {
                 continue;
@@ -247,7 +247,7 @@ impl GarbageCollector {
 
 impl Sync {
     fn owner(&self, index: u64) -> Option<&OwnerReference> {
-        self.item.as_ref()?.meta().owners().get(usize::try_from(index).ok()?)
+        self.item.as_ref()?.owners().get(usize::try_from(index).ok()?)
     }
 
     /// The next calls; an empty plan at the end.
@@ -288,7 +288,7 @@ impl Sync {
     /// Reads the owners that are not known to be absent. An owner of a kind that is not served counts as existing.
     fn owner_calls(&mut self, item: &Object, graph: &Graph, ctx: &Ctx<'_>) -> Vec<Call> {
         let mut calls = Vec::new();
-        for (index, owner) in (0..).zip(item.meta().owners()) {
+        for (index, owner) in (0..).zip(item.owners()) {
             if graph.is_absent(&owner.uid) {
                 self.owners.insert(index, OwnerState::Dangling);
             } else if let Some(key) = graph.owner_key(owner, item.namespace()) {
@@ -327,7 +327,7 @@ fn describe(action: &Action) -> &'static str {
 }
 
 fn classify(reference: &OwnerReference, found: &Object) -> OwnerState {
-    if found.meta().uid() != reference.uid {
+    if found.uid() != reference.uid {
         OwnerState::Dangling
     } else if is_deleting_dependents(found.meta()) {
         OwnerState::WaitingForDependents
@@ -352,18 +352,18 @@ fn patch(object: &Object, patch_type: PatchType, body: serde_json::Value, ctx: &
 fn remove_owners(object: &Object, uids: &[String], ctx: &Ctx<'_>) -> Request {
     if matches!(object.kind(), Kind::Custom(_)) {
         // Custom objects do not support strategic merge patches.
-        let left: Vec<_> = object.meta().owners().iter().filter(|owner| !uids.contains(&owner.uid)).collect();
+        let left: Vec<_> = object.owners().iter().filter(|owner| !uids.contains(&owner.uid)).collect();
         let meta = object.meta();
         let body = json!({"metadata": {"ownerReferences": left, "resourceVersion": meta.resource_version}});
         return patch(object, PatchType::Merge, body, ctx);
     }
     let references: Vec<_> = uids.iter().map(|uid| json!({"$patch": "delete", "uid": uid})).collect();
-    let body = json!({"metadata": {"ownerReferences": references, "uid": object.meta().uid()}});
+    let body = json!({"metadata": {"ownerReferences": references, "uid": object.uid()}});
     patch(object, PatchType::Strategic, body, ctx)
 }
 
 fn unblock(object: &Object, ctx: &Ctx<'_>) -> Request {
-    let mut owners = object.meta().owners().to_vec();
+    let mut owners = object.owners().to_vec();
     owners.iter_mut().for_each(|owner| owner.block_owner_deletion = Some(false));
     let meta = object.meta();
     let body = json!({"metadata": {"ownerReferences": owners, "resourceVersion": meta.resource_version}});
@@ -378,7 +378,7 @@ fn without_finalizer(object: &Object, finalizer: &str, ctx: &Ctx<'_>) -> Request
 }
 
 fn delete(object: &Object, propagation: Propagation, ctx: &Ctx<'_>) -> Request {
-    let uid = Some(object.meta().uid().into());
+    let uid = Some(object.uid().into());
     let options = DeleteOptions { propagation: Some(propagation), uid, ..DeleteOptions::default() };
     let request = ctx.request(Verb::Delete, object.kind(), object.namespace()).named(object.name());
     request.body(Body::Delete(options))

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::{Pod, PodPhase, time};
+use podlab_model::{Meta, Pod, PodPhase, time};
 
 /// Source: `DefaultJobPodFailureBackOff`, `MaxJobPodFailureBackOff`.
 const INITIAL: SimDuration = SimDuration::from_secs(10);
@@ -39,7 +39,7 @@ pub fn finished_at(pod: &Pod) -> Option<SimTime> {
         let ended = status.state.as_ref()?.terminated.as_ref()?;
         Some(time::sim_time(ended.finished_at.as_ref()?.0))
     });
-    let asked = pod.metadata.deletion_timestamp.as_ref().map(|at| time::sim_time(at.0));
+    let asked = pod.metadata.common().deletion_timestamp.as_ref().map(|at| time::sim_time(at.0));
     let condition = pod.condition("Ready").and_then(|ready| ready.last_transition_time.as_ref());
     ends.max().or(asked).or_else(|| condition.map(|at| time::sim_time(at.0)))
 }

@@ -173,7 +173,7 @@ impl JobController {
         if delta.old.is_none() {
             self.expectations.creation_observed(&key);
         }
-        let begins_to_end = pod.metadata.deletion_timestamp.is_some()
+        let begins_to_end = pod.metadata.is_terminating()
             && delta.old.as_ref().and_then(Pod::of).is_none_or(|old| old.metadata.deletion_timestamp.is_none());
         if delta.is_removal() || begins_to_end {
             self.expectations.deletion_observed(&key, pod.metadata.uid());
@@ -199,7 +199,7 @@ fn is_managed_elsewhere(job: &Job) -> bool {
 /// Whether a Pod still has the finalizer.
 #[must_use]
 pub fn is_tracked(pod: &Pod) -> bool {
-    pod.metadata.finalizers.iter().flatten().any(|one| one == FINALIZER)
+    pod.metadata.common().finalizers.iter().flatten().any(|one| one == FINALIZER)
 }
 
 /// Removes the finalizer.

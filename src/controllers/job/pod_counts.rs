@@ -88,7 +88,7 @@ impl PodCounts {
     }
 
     fn add(&mut self, job: &Job, pod: &Arc<Pod>) {
-        let is_ending = pod.metadata.deletion_timestamp.is_some();
+        let is_ending = pod.metadata.is_terminating();
         let succeeded = pod.has_phase(PodPhase::Succeeded);
         // A Pod that is being deleted counts as failed, unless `podReplacementPolicy` is Failed.
         let failed = pod.has_phase(PodPhase::Failed) || (is_ending && !succeeded && !replaces_only_failed(job));

@@ -70,7 +70,7 @@ impl Controller for NamespaceController {
 
     fn on_change(&mut self, delta: &Delta, _: &Caches, enqueue: &mut Enqueue) {
         let object = delta.object();
-        if object.kind() == Kind::Namespace && !delta.is_removal() && object.meta().is_terminating() {
+        if object.kind() == Kind::Namespace && !delta.is_removal() && object.is_terminating() {
             enqueue.add_after(object.key(), GRACE);
         }
     }
@@ -259,6 +259,6 @@ fn is_finalized(namespace: &Namespace) -> bool {
 }
 
 fn grace_seconds(pod: &Pod) -> u64 {
-    let asked = pod.metadata.deletion_grace_period_seconds.or(pod.spec.termination_grace_period_seconds);
+    let asked = pod.metadata.common().deletion_grace_period_seconds.or(pod.spec.termination_grace_period_seconds);
     asked.and_then(|seconds| u64::try_from(seconds).ok()).unwrap_or(0)
 }

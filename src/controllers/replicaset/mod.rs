@@ -75,7 +75,7 @@ impl Controller for ReplicaSetController {
         }
         if delta.is_removal() {
             self.expectations.forget(&delta.object().key());
-            self.pod_counters.forget(delta.object().meta().uid());
+            self.pod_counters.forget(delta.object().uid());
         }
         enqueue.add(delta.object().key());
     }
@@ -189,7 +189,7 @@ impl ReplicaSetController {
                 }
                 match owner(flavor, pod, caches) {
                     Some(rs) => enqueue_owner(flavor, old, pod, &rs, enqueue),
-                    None if controller.is_none() && (moved || old.metadata.labels != pod.metadata.labels) => {
+                    None if controller.is_none() && (moved || !old.metadata.has_same_labels(&pod.metadata)) => {
                         enqueue_matching(flavor, pod, caches, enqueue);
                     }
                     None => {}

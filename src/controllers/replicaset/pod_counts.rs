@@ -95,7 +95,7 @@ fn counts_the_same(old: &Pod, new: &Pod) -> bool {
     let state = |pod: &Pod| (pod.is_ready(), pod.is_terminal(), pod.metadata.is_terminating());
     state(old) == state(new)
         && controller_uid(&old.metadata) == controller_uid(&new.metadata)
-        && old.metadata.labels == new.metadata.labels
+        && old.metadata.has_same_labels(&new.metadata)
 }
 
 fn template_labels(spec: &ReplicaSetSpec) -> Option<&Labels> {
@@ -128,7 +128,7 @@ impl PodCounter {
         let entry = Entry::of(pod, self.spec.as_deref(), &self.selector);
         match self.entries.get_mut(pod.metadata.name()) {
             Some(known) => self.count.add(std::mem::replace(known, entry), -1),
-            None => _ = self.entries.insert(pod.metadata.name().into(), entry),
+            None => _ = self.entries.insert(pod.metadata.shared_name(), entry),
         }
         self.count.add(entry, 1);
     }

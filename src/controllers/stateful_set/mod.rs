@@ -72,7 +72,7 @@ impl Controller for StatefulSetController {
                 if !delta.is_removal() {
                     enqueue_adopters::<StatefulSet>(object, |set| Some(&set.spec.as_ref()?.selector), caches, enqueue);
                 }
-                let owner = object.meta().controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
+                let owner = object.controller().filter(|owner| owner.kind == Kind::StatefulSet.name());
                 let Some(owner) = owner else { return };
                 let key = ObjectKey::new(Kind::StatefulSet, object.namespace(), owner.name.as_str());
                 let set = caches.get::<StatefulSet>(&key.namespace, &key.name);

@@ -143,7 +143,7 @@ impl StatefulSetState {
                 }
                 continue;
             };
-            if pod.is_terminal() && pod.metadata.deletion_timestamp.is_none() {
+            if pod.is_terminal() && !pod.metadata.is_terminating() {
                 steps.push(Step::Delete(Arc::clone(pod)));
                 if self.is_ordered() {
                     return false;
@@ -162,7 +162,7 @@ impl StatefulSetState {
         let outside = |(ordinal, _): &(&i32, &Arc<Pod>)| self.is_surplus(**ordinal);
         let unhealthy = self.pods.iter().find(|(_, pod)| !is_healthy(pod)).map(|(ordinal, _)| *ordinal);
         for (ordinal, pod) in self.pods.iter().rev().filter(outside) {
-            if pod.metadata.deletion_timestamp.is_some() {
+            if pod.metadata.is_terminating() {
                 if self.is_ordered() {
                     return false;
                 }
@@ -208,7 +208,7 @@ impl StatefulSetState {
     fn update_next(&self, steps: &mut Vec<Step>) {
         for ordinal in (self.partition().max(self.start())..self.end()).rev() {
             let Some(pod) = self.pods.get(&ordinal) else { return };
-            if identity::revision(pod) != self.update && pod.metadata.deletion_timestamp.is_none() {
+            if identity::revision(pod) != self.update && !pod.metadata.is_terminating() {
                 steps.push(Step::Delete(Arc::clone(pod)));
                 return;
             }
@@ -222,5 +222,5 @@ impl StatefulSetState {
 /// Running, ready and not being deleted.
 #[must_use]
 pub fn is_healthy(pod: &Pod) -> bool {
-    pod.has_phase(PodPhase::Running) && pod.is_ready() && pod.metadata.deletion_timestamp.is_none()
+    pod.has_phase(PodPhase::Running) && pod.is_ready() && !pod.metadata.is_terminating()
 }

@@ -3,8 +3,8 @@
 //! Models `pkg/controller/statefulset/stateful_set_control.go`, `completeRollingUpdate`, and `stateful_set_status_updater.go`.
 
 use podlab_engine::SimDuration;
-use podlab_model::PodPhase;
 use podlab_model::apps::{StatefulSet, StatefulSetStatus};
+use podlab_model::{Meta, PodPhase};
 
 use super::identity;
 use super::state::{StatefulSetState, is_healthy};
@@ -26,7 +26,7 @@ pub fn status(set: &StatefulSet, state: &StatefulSetState) -> StatefulSetStatus 
         let is_ready = pod.has_phase(PodPhase::Running) && pod.is_ready();
         ready += i32::from(is_ready);
         available += i32::from(is_healthy(pod) && state.until_available(pod) == Some(SimDuration::ZERO));
-        if pod.metadata.deletion_timestamp.is_none() {
+        if !pod.metadata.is_terminating() {
             current += i32::from(identity::revision(pod) == state.current);
             updated += i32::from(identity::revision(pod) == state.update);
         }

@@ -166,7 +166,7 @@ fn patch(
     mut object: Object,
     modified: &Value,
 ) -> Result<(Value, &'static str), Failure> {
-    if options.warn_if_never_applied && object.meta().annotation(LAST_APPLIED).is_none() {
+    if options.warn_if_never_applied && object.annotation(LAST_APPLIED).is_none() {
         let name = format!("{}/{}", key.kind.plural(), key.name);
         session.warn(&format!(
             "resource {name} is missing the {LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply \
@@ -177,7 +177,7 @@ fn patch(
     let schema = Schema::for_kind(key.kind.name());
     for attempt in 1.. {
         let current = printed::value(&object);
-        let original = object.meta().annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
+        let original = object.annotation(LAST_APPLIED).and_then(|text| serde_json::from_str(text).ok());
         let original = original.unwrap_or_else(|| json!({}));
         let is_custom = matches!(key.kind, Kind::Custom(_));
         let computed = match is_custom {
@@ -204,7 +204,7 @@ fn patch(
         match session.call(request) {
             Ok(response) => {
                 let patched = into_object(response)?;
-                if patched.meta().is_terminating() {
+                if patched.is_terminating() {
                     let name = format!("{}/{}", key.kind.plural(), key.name);
                     session.warn(&format!("Detected changes to resource {name} which is currently being deleted."));
                 }

@@ -59,7 +59,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
                 .write(Verb::Delete, key, Body::Delete(options), dry_run == DryRun::Server)
                 .map(|it| it.payload)
             {
-                Ok(Payload::Object(object)) => uid = object.meta().uid().to_owned(),
+                Ok(Payload::Object(object)) => uid = object.uid().to_owned(),
                 Ok(Payload::Status(status)) => uid = status.details.map(|details| details.uid).unwrap_or_default(),
                 Ok(_) => {}
                 Err(failure) if ignores_missing && failure.is(Reason::NotFound) => return Ok(None),
@@ -185,13 +185,13 @@ pub fn wait_deleted(
 ) -> Result<(), Failure> {
     loop {
         let object = match session.get(key) {
-            Ok(object) if uid.is_empty() || object.meta().uid() == uid => object,
+            Ok(object) if uid.is_empty() || object.uid() == uid => object,
             Ok(_) => return Ok(()),
             Err(failure) if failure.is(Reason::NotFound) => return Ok(()),
             Err(failure) => return Err(failure),
         };
         let fields = format!("metadata.name={}", key.name);
-        let revision = object.meta().revision();
+        let revision = object.revision();
         let watch = session.watch(key.kind, &key.namespace, ["", &fields], Some(revision))?;
         let handles: Vec<Handle> = deadline.into_iter().chain([watch]).collect();
         loop {

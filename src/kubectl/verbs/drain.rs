@@ -308,7 +308,7 @@ fn advance(
             (eviction.stage, eviction.handle) = (Stage::Evicting, evict(session, flags, &key));
         }
         (Stage::Polling, Arrival::Outcome(Ok(response)))
-            if response.object().is_some_and(|object| object.meta().uid() == eviction.uid) =>
+            if response.object().is_some_and(|object| object.uid() == eviction.uid) =>
         {
             (eviction.stage, eviction.handle) = (Stage::AwaitingPoll, session.timer(POLL_INTERVAL));
         }

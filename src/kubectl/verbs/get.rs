@@ -91,7 +91,7 @@ impl TableOptions {
         if self.with_kind && columns(kind).first().is_some_and(|column| column.name == "Name") {
             row[name_at] = format!("{}/{}", kind.qualified_singular(), row[name_at]);
         }
-        let labels = object.meta().label_map();
+        let labels = object.label_map();
         row.extend(self.label_columns.iter().map(|key| labels.get(key).cloned().unwrap_or_default()));
         row.extend(self.show_labels.then(|| format_labels(labels)));
         row
@@ -267,9 +267,7 @@ fn watch(session: &mut Session<'_>, flags: &Flags, format: &Format, selection: S
         }
     }
     let (namespace, fields, revision) = match &single {
-        Some(object) => {
-            (object.namespace().into(), format!("metadata.name={}", object.name()), object.meta().revision())
-        }
+        Some(object) => (object.namespace().into(), format!("metadata.name={}", object.name()), object.revision()),
         None => {
             let namespace = resources::list_namespace(session, flags, kind);
             (namespace, flags.text_or_empty("field-selector").to_owned(), found.revision)

@@ -23,7 +23,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     }
     let found = change::fetch_targets(session, flags, &flags.args)?;
     for item in &found.items {
-        let applied = item.object.meta().annotation(LAST_APPLIED);
+        let applied = item.object.annotation(LAST_APPLIED);
         let Some(value) = applied.and_then(|text| serde_json::from_str::<Value>(text).ok()) else { continue };
         session.out(&match output {
             "json" => json_text::pretty(&value).trim_end().to_owned() + "\n",

@@ -47,7 +47,7 @@ fn replace(session: &mut Session<'_>, flags: &Flags, manifest: &Manifest) -> Res
     let (format, dry_run) = (Format::from_flags(flags)?, DryRun::from_flags(flags)?);
     let key = ObjectKey::new(manifest.kind, manifest.namespace.clone(), manifest.name.as_str());
     let live = session.get(&key)?;
-    let has_config = live.meta().annotation(super::apply::LAST_APPLIED).is_some();
+    let has_config = live.annotation(super::apply::LAST_APPLIED).is_some();
     let mut value = manifest.value.clone();
     if flags.is_true("save-config") || has_config {
         value = with_last_applied(&value);

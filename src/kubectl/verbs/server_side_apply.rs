@@ -100,7 +100,7 @@ fn apply_one(session: &mut Session<'_>, options: &ApplyOptions, manifest: &Manif
         return Err(Failure::client(format!("from {prefix}: cannot use generate name with apply")));
     }
     let mut object = send(session, options, manifest)?;
-    if object.meta().is_terminating() {
+    if object.is_terminating() {
         let name = format!("{}/{}", manifest.kind.plural(), manifest.name);
         session.warn(&format!("Detected changes to resource {name} which is currently being deleted."));
     }

@@ -154,7 +154,7 @@ fn wait_for_all(
     for condition in conditions {
         match condition {
             WaitFor::Create => {}
-            WaitFor::Delete => wait_deleted(session, &object.key(), object.meta().uid(), Some(deadline))?,
+            WaitFor::Delete => wait_deleted(session, &object.key(), object.uid(), Some(deadline))?,
             other if timeout == SimDuration::ZERO => {
                 if !is_met(other, object) {
                     let (kind, name) = (object.kind().plural(), object.name());
@@ -179,7 +179,7 @@ fn wait_for_condition(
             return Ok(());
         }
         let fields = format!("metadata.name={}", key.name);
-        let watch = session.watch(key.kind, &key.namespace, ["", &fields], Some(object.meta().revision()))?;
+        let watch = session.watch(key.kind, &key.namespace, ["", &fields], Some(object.revision()))?;
         loop {
             let (_, arrival) = session.next(&[watch, deadline])?;
             match &*arrival {

@@ -15,9 +15,8 @@ use std::sync::Arc;
 
 use podlab_engine::FastMap;
 
-use crate::core::PodSpec;
-use crate::per_pod_spec::PerPodSpec;
-use crate::{Kind, LazyPodStatus, Object, Pod};
+use crate::core::Event;
+use crate::{Kind, Meta, Object};
 use template::Template;
 use values::Values;
 
@@ -32,33 +31,20 @@ const USES_MAX: u32 = 512;
 pub struct PackedObject {
     template: Arc<Template>,
     differences: Box<[u8]>,
-    header: Header,
-}
-
-/// What is not packed, because it is shared or small already, or because searches need it.
-#[derive(Clone, Debug)]
-enum Header {
-    Pod(Arc<PodSpec>, PerPodSpec, Arc<LazyPodStatus>),
-    Event { involved_name_hash: u64 },
-    None,
+    /// For an Event, so that a search need not unpack it.
+    involved_name_hash: Option<u64>,
 }
 
 impl PackedObject {
-    /// Whether objects of a kind can be packed: those of which a large cluster writes many.
+    /// Whether objects of a kind can be packed: those of which a large cluster writes many. Pods are compact as they are.
     #[must_use]
     pub fn supports(kind: Kind) -> bool {
-        matches!(kind, Kind::Pod | Kind::Deployment | Kind::ReplicaSet | Kind::Event | Kind::Node | Kind::Lease)
+        matches!(kind, Kind::Deployment | Kind::ReplicaSet | Kind::Event | Kind::Node | Kind::Lease)
     }
 
     #[must_use]
     pub fn unpack(&self) -> Object {
-        let mut object = self.template.restore(&self.differences);
-        if let (Object::Pod(pod), Header::Pod(spec, own, status)) = (&mut object, &self.header) {
-            let pod = Arc::make_mut(pod);
-            *pod = Pod::from_parts(std::mem::take(&mut pod.metadata), Arc::clone(spec), own.clone());
-            pod.status = Arc::clone(status);
-        }
-        object
+        self.template.restore(&self.differences)
     }
 
     #[must_use]
@@ -66,17 +52,10 @@ impl PackedObject {
         self.template.kind()
     }
 
-    /// The node of a bound Pod.
-    #[must_use]
-    pub fn node(&self) -> Option<&Arc<str>> {
-        let Header::Pod(_, own, _) = &self.header else { return None };
-        own.node.as_ref()
-    }
-
     /// False if this is certainly not an Event about an object of that name.
     #[must_use]
     pub fn may_involve(&self, name: &str) -> bool {
-        matches!(self.header, Header::Event { involved_name_hash } if involved_name_hash == hash(name))
+        self.involved_name_hash == Some(hash(name))
     }
 }
 
@@ -97,7 +76,9 @@ impl Packer {
     /// Takes the values out of `object`, which is copied first if it is shared. `None`, and no change, unless the kind is
     /// [supported](PackedObject::supports).
     pub fn pack(&mut self, object: &mut Object) -> Option<PackedObject> {
-        let (group, header) = (group_of(object)?, Header::of(object));
+        let group = group_of(object)?;
+        let involved_name_hash =
+            object.get::<Event>().map(|event| hash(event.involved_object.name.as_deref().unwrap_or_default()));
         self.values.clear();
         fields::visit(object, &mut self.values);
         if self.groups.len() >= GROUPS_MAX {
@@ -116,31 +97,20 @@ impl Packer {
         *uses += 1;
         self.differences.clear();
         template.write_differences(&self.values, &mut self.differences);
-        Some(PackedObject { template: Arc::clone(template), differences: self.differences[..].into(), header })
-    }
-}
-
-impl Header {
-    fn of(object: &Object) -> Self {
-        match object {
-            Object::Pod(pod) => {
-                Self::Pod(Arc::clone(&pod.spec), pod.per_pod_spec().clone(), LazyPodStatus::shrunk(&pod.status))
-            }
-            Object::Event(event) => {
-                Self::Event { involved_name_hash: hash(event.involved_object.name.as_deref().unwrap_or_default()) }
-            }
-            _ => Self::None,
-        }
+        Some(PackedObject {
+            template: Arc::clone(template),
+            differences: self.differences[..].into(),
+            involved_name_hash,
+        })
     }
 }
 
 /// Objects that are likely to fit the same template get the same number.
 fn group_of(object: &Object) -> Option<u64> {
-    let meta = object.meta();
+    let meta = object.common();
     let sizes = [&meta.labels, &meta.annotations].map(|map| map.as_ref().map_or(0, |map| map.len()));
     let likeness = match object {
-        Object::Pod(_) => hash(&meta.generate_name),
-        Object::Deployment(_) | Object::ReplicaSet(_) => hash(&meta.name),
+        Object::Deployment(_) | Object::ReplicaSet(_) => hash(object.name()),
         Object::Event(event) => hash((&event.reason, &event.involved_object.field_path)),
         Object::Lease(_) => hash(&meta.namespace),
         Object::Node(node) => {

@@ -24,10 +24,8 @@ impl Template {
         self.emptied.kind()
     }
 
-    /// Of a Pod only the metadata counts.
     pub(super) fn fits(&self, emptied: &Object) -> bool {
         match (&self.emptied, emptied) {
-            (Object::Pod(own), Object::Pod(other)) => own.metadata == other.metadata,
             (Object::Deployment(own), Object::Deployment(other)) => {
                 is_same(&own.spec, &other.spec) && own.status == other.status && own.metadata == other.metadata
             }

@@ -3,7 +3,6 @@
 use serde_json::json;
 
 use super::*;
-use crate::core::Event;
 use crate::from_value;
 
 fn event(about: &str, message: &str, count: i32) -> Object {

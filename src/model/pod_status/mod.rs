@@ -157,6 +157,12 @@ impl LazyPodStatus {
         Arc::make_mut(this).full.get_mut().expect("a status has one of its forms")
     }
 
+    /// Whether it holds both forms.
+    #[must_use]
+    pub fn is_expanded(&self) -> bool {
+        self.compact.is_some() && self.full.get().is_some()
+    }
+
     /// The same status without the API's type, if that can be built again.
     #[must_use]
     pub fn shrunk(this: &Arc<Self>) -> Arc<Self> {

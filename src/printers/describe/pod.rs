@@ -51,7 +51,7 @@ fn write_header(text: &mut DescribeWriter, pod: &Pod) {
         text.field(0, "Start Time", rfc1123(Some(at)));
     }
     text.labels("Labels", pod.metadata.labels.as_ref());
-    text.annotations("Annotations", pod.metadata.annotations.as_ref());
+    text.annotations("Annotations", pod.metadata.common().annotations.as_ref());
 }
 
 fn write_status(text: &mut DescribeWriter, pod: &Pod) {
@@ -60,7 +60,7 @@ fn write_status(text: &mut DescribeWriter, pod: &Pod) {
     } else {
         text.status(&pod.metadata, pod.phase());
         if pod.metadata.is_terminating() {
-            let grace = pod.metadata.deletion_grace_period_seconds.unwrap_or(0);
+            let grace = pod.metadata.common().deletion_grace_period_seconds.unwrap_or(0);
             text.field(0, "Termination Grace Period", format_args!("{grace}s"));
         }
     }

@@ -70,7 +70,7 @@ fn is_about(event: &Event, object: &Object) -> bool {
     let involved = &event.involved_object;
     let uid = involved.uid.as_deref().unwrap_or_default();
     // The kubelet reports about its node under the node's name, not its UID.
-    let same_uid = uid.is_empty() || uid == object.meta().uid() || object.kind() == Kind::Node && uid == object.name();
+    let same_uid = uid.is_empty() || uid == object.uid() || object.kind() == Kind::Node && uid == object.name();
     involved.kind.as_deref() == Some(object.kind().name())
         && involved.name.as_deref().unwrap_or_default() == object.name()
         && involved.namespace.as_deref().unwrap_or_default() == object.namespace()

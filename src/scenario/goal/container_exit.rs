@@ -119,7 +119,7 @@ fn terminated(state: Option<&ContainerState>) -> Option<&ContainerStateTerminate
 
 /// `deletionTimestamp` is the end of the grace period, so the request was that much earlier.
 fn deletion_requested_at(pod: &Pod) -> Option<SimTime> {
-    let deletion = time::sim_time(pod.metadata.deletion_timestamp.as_ref()?.0);
-    let grace = u64::try_from(pod.metadata.deletion_grace_period_seconds.unwrap_or(0)).unwrap_or(0);
+    let deletion = time::sim_time(pod.metadata.common().deletion_timestamp.as_ref()?.0);
+    let grace = u64::try_from(pod.metadata.common().deletion_grace_period_seconds.unwrap_or(0)).unwrap_or(0);
     Some(deletion.saturating_sub(SimDuration::from_secs(grace)))
 }

@@ -67,7 +67,7 @@ impl MapSource for ObjectFields {
     }
 
     fn shortcut(&self, key: &str) -> Option<Any> {
-        let meta = self.0.meta();
+        let meta = &self.0;
         Some(match (&self.0, key) {
             (_, "name") => text(meta.name()),
             (_, "namespace") => text(meta.namespace()),
@@ -98,11 +98,11 @@ struct ObjectLabels(Object);
 
 impl MapSource for ObjectLabels {
     fn entries(&self) -> Vec<(String, Any)> {
-        self.0.meta().label_map().iter().map(|(key, value)| (key.clone(), text(value))).collect()
+        self.0.label_map().iter().map(|(key, value)| (key.clone(), text(value))).collect()
     }
 
     fn shortcut(&self, key: &str) -> Option<Any> {
-        self.0.meta().label(key).map(text)
+        self.0.label(key).map(text)
     }
 }
 

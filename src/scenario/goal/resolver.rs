@@ -37,7 +37,7 @@ impl Resolver<'_> {
         Some(match call {
             Call::List { kind, namespace, selector } => {
                 let all = self.observed.list(*kind, namespace);
-                list(all.filter(|observed| selector.matches(observed.object.meta().label_map())))
+                list(all.filter(|observed| selector.matches(observed.object.label_map())))
             }
             Call::Get { kind, namespace, name } => boxed(self.observed.get(*kind, namespace, name)?.value()),
             Call::Exists { kind, namespace, name } => flag(self.observed.get(*kind, namespace, name).is_some()),

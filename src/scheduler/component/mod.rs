@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use podlab_client::{Caches, CallId, Component, Ctx, Election, Incoming, Informer, LeaderElector, Recorder, Timer};
 use podlab_engine::{SimDuration, SimTime};
-use podlab_model::Kind;
+use podlab_model::{Kind, Meta};
 
 use super::binding::Bindings;
 use super::cache::Cache;
@@ -162,7 +162,7 @@ impl Scheduler {
         let Some(queued) = self.queue.pop() else { return };
         ctx.cause = queued.cause;
         let pod = Arc::clone(&queued.info);
-        if pod.pod.metadata.deletion_timestamp.is_some() {
+        if pod.pod.metadata.is_terminating() {
             let note = format!("skip schedule deleting pod: {}", pod.full_name());
             self.record_failure(&pod, &note, ctx);
             return;

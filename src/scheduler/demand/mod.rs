@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use podlab_model::core::{Container, PodSpec, Volume};
 use podlab_model::resources::{NonZeroRequests, non_zero_requests, pod_requests};
-use podlab_model::{Meta, Pod, Resources};
+use podlab_model::{LazyMeta, Meta, Pod, Resources};
 
 use super::pod_info::PodInfo;
 
@@ -73,13 +73,16 @@ impl Demand {
     pub fn matches(&self, pod: &Pod) -> bool {
         let (one, other) = (&*self.sample, pod);
         let (a, b) = (&*one.spec, &*other.spec);
-        let owners = [one, other].map(|pod| pod.metadata.controller().map(|owner| &owner.uid));
-        one.metadata.labels == other.metadata.labels
-            && one.metadata.namespace == other.metadata.namespace
+        (one.metadata.shares_common(&other.metadata) || have_same_group(&one.metadata, &other.metadata))
             && (Arc::ptr_eq(&one.spec, &other.spec) || have_same_demand(a, b))
-            && owners[0] == owners[1]
             && resized(pod).is_none()
     }
+}
+
+/// Whether selectors and owners put two Pods into the same groups.
+fn have_same_group(one: &LazyMeta, other: &LazyMeta) -> bool {
+    let owners = [one, other].map(|meta| meta.controller().map(|owner| &owner.uid));
+    one.has_same_labels(other) && one.namespace() == other.namespace() && owners[0] == owners[1]
 }
 
 /// Whether every plugin treats two specs in the same way. `nodeName` is ignored.
@@ -143,7 +146,7 @@ impl Demands {
     pub fn renewed(&mut self, known: &PodInfo, pod: Arc<Pod>) -> PodInfo {
         let is_unchanged = Arc::ptr_eq(&known.pod.spec, &pod.spec)
             && Arc::ptr_eq(&known.pod.status, &pod.status)
-            && known.pod.metadata.labels == pod.metadata.labels;
+            && known.pod.metadata.has_same_labels(&pod.metadata);
         let is_kept = self.order.front().is_some_and(|(_, oldest)| *oldest <= known.demand.number);
         let is_same = is_unchanged || (is_kept && known.demand.matches(&pod));
         let demand = if is_same { Arc::clone(&known.demand) } else { self.demand_of(&pod) };

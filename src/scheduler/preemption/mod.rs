@@ -14,7 +14,7 @@ mod tests;
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use podlab_model::Pod;
+use podlab_model::{Meta, Pod};
 
 use cost::Cost;
 pub use cost::{AlternativeNode, PreemptionCriterion};
@@ -116,7 +116,7 @@ fn ineligible(context: &PostFilterContext<'_>) -> Option<&'static str> {
 }
 
 fn is_leaving_for_another(pod: &Pod) -> bool {
-    pod.metadata.deletion_timestamp.is_some()
+    pod.metadata.is_terminating()
         && pod
             .condition("DisruptionTarget")
             .is_some_and(|condition| condition.status == "True" && condition.reason.as_deref() == Some(VICTIM_REASON))

@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use podlab_engine::{CauseId, FastMap, SimDuration, SimTime};
+use podlab_model::Meta;
 
 use super::framework::{ClusterEvent, PluginSet, Profiles};
 use super::plugins::priority_sort::{Rank, rank};
@@ -273,5 +274,5 @@ fn may_help(profiles: &Profiles, event: &ClusterEvent, pod: &QueuedPod) -> bool 
 
 /// Status changes are ignored.
 fn is_changed(old: &PodInfo, new: &PodInfo) -> bool {
-    old.pod.spec != new.pod.spec || old.pod.metadata.labels != new.pod.metadata.labels
+    old.pod.spec != new.pod.spec || !old.pod.metadata.has_same_labels(&new.pod.metadata)
 }

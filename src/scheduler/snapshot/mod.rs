@@ -151,7 +151,7 @@ impl Snapshot {
         let had = std::mem::replace(&mut info.images, has);
         self.images.change(slot, &had, &info.images);
         let is_new = info.node.is_none();
-        let is_moved = info.node.as_ref().is_none_or(|old| old.metadata.labels != node.metadata.labels);
+        let is_moved = info.node.as_ref().is_none_or(|old| !old.metadata.has_same_labels(&node.metadata));
         self.taint_epoch += u64::from(info.taints() != node.taints());
         info.set_node(node);
         let zone: Arc<str> = info.zone().into();

@@ -186,7 +186,8 @@ fn by_label(cluster: &Cluster, mut fault: Fault) -> Fault {
 /// The labels of a Pod whose name is random, without the generated ones.
 fn selector_of(pod: &Pod) -> Option<String> {
     let labels = pod.metadata.label_map();
-    let is_random = pod.metadata.generate_name.is_some() && !labels.contains_key("statefulset.kubernetes.io/pod-name");
+    let is_random =
+        pod.metadata.common().generate_name.is_some() && !labels.contains_key("statefulset.kubernetes.io/pod-name");
     let stable =
         labels.iter().filter(|(key, _)| !["-hash", "-uid", "-generation"].iter().any(|end| key.ends_with(end)));
     let terms: Vec<String> = stable.map(|(key, value)| format!("{key}={value}")).collect();

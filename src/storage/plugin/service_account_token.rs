@@ -63,13 +63,13 @@ pub struct Token {
 
 #[derive(Clone, Debug)]
 struct BoundObject {
-    name: Box<str>,
-    uid: Box<str>,
+    name: Arc<str>,
+    uid: Arc<str>,
 }
 
 impl BoundObject {
     fn new(meta: &impl Meta) -> Self {
-        Self { name: meta.name().into(), uid: meta.uid().into() }
+        Self { name: meta.shared_name(), uid: meta.shared_uid() }
     }
 
     fn claim(&self) -> ObjectRef<'_> {

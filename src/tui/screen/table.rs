@@ -129,7 +129,7 @@ fn sort_key(object: &Object, column: usize, context: &ScreenContext<'_>) -> (u64
     let is_age = columns(object.kind()).get(column).is_some_and(|column| column.name == "Age");
     if is_age {
         use podlab_model::Meta;
-        return (u64::MAX - object.meta().created_at().as_micros(), String::new());
+        return (u64::MAX - object.created_at().as_micros(), String::new());
     }
     let cell = cells(object, context.now()).get(column).cloned().unwrap_or_default();
     let digits: String = cell.chars().take_while(char::is_ascii_digit).collect();

@@ -40,8 +40,8 @@ impl Tree {
             return Vec::new();
         };
         for _ in 0..DEPTH_MAX {
-            let Some(owner) = root.meta().owners().first() else { break };
-            let Some(above) = all.iter().find(|object| object.meta().uid() == owner.uid) else { break };
+            let Some(owner) = root.owners().first() else { break };
+            let Some(above) = all.iter().find(|object| object.uid() == owner.uid) else { break };
             root = above;
         }
         let mut items = Vec::new();
@@ -60,8 +60,8 @@ fn grow<'a>(object: &'a Object, depth: usize, all: &[&'a Object], items: &mut Ve
     if depth >= DEPTH_MAX {
         return;
     }
-    let uid = object.meta().uid();
-    for child in all.iter().filter(|child| child.meta().owners().iter().any(|owner| owner.uid == uid)) {
+    let uid = object.uid();
+    for child in all.iter().filter(|child| child.owners().iter().any(|owner| owner.uid == uid)) {
         grow(child, depth + 1, all, items);
     }
 }

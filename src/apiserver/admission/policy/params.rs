@@ -46,7 +46,7 @@ pub(super) fn collect(
             let selector = Selector::from_typed(reference.selector.as_ref()).map_err(|error| error.to_string())?;
             let range = storage_key::range(kind, &namespace);
             let objects = store.iter(&range).filter_map(|entry| Stored::read(entry));
-            let selected = objects.filter(|object| selector.matches(object.meta().label_map()));
+            let selected = objects.filter(|object| selector.matches(object.label_map()));
             selected.map(|object| object.to_value()).collect()
         }
     };

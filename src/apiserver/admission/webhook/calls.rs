@@ -40,7 +40,7 @@ pub(crate) enum CallKey {
 
 impl CallKey {
     pub(super) fn new(hook: &Hook, is_mutating: bool, round: u8, old: Option<&Object>) -> Self {
-        let revision = old.map_or(0, |old| old.meta().revision());
+        let revision = old.map_or(0, |old| old.revision());
         Self::Admission { hook: hook.name.clone(), is_mutating, round, revision }
     }
 }

@@ -8,7 +8,8 @@ const MIRROR_ANNOTATION: &str = "kubernetes.io/config.mirror";
 
 /// Whether a Pod names an object of its namespace.
 pub(super) fn refers_to(pod: &Pod, kind: Kind, name: &str) -> bool {
-    if pod.metadata.annotations.as_ref().is_some_and(|annotations| annotations.contains_key(MIRROR_ANNOTATION)) {
+    if pod.metadata.common().annotations.as_ref().is_some_and(|annotations| annotations.contains_key(MIRROR_ANNOTATION))
+    {
         return false;
     }
     let spec: &PodSpec = &pod.spec;

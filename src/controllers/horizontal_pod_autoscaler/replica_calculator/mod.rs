@@ -134,7 +134,7 @@ impl Calculation<'_> {
         let mut groups = Groups::default();
         for pod in self.pods {
             let name = pod.metadata.name().to_owned();
-            if pod.metadata.deletion_timestamp.is_some() || pod.has_phase(PodPhase::Failed) {
+            if pod.metadata.is_terminating() || pod.has_phase(PodPhase::Failed) {
                 groups.ignored.insert(name);
             } else if pod.has_phase(PodPhase::Pending) {
                 groups.unready.insert(name);

@@ -153,6 +153,6 @@ fn prepare_old_controller(
 fn list_pods(session: &mut Session<'_>, labels: &str, key: &str) -> Result<Vec<(ObjectKey, Option<String>)>, Failure> {
     let namespace = session.namespace();
     let list = session.list(Kind::Pod, &namespace, labels, "")?;
-    let entry = |object: &podlab_model::Object| (object.key(), object.meta().label(key).map(str::to_owned));
+    let entry = |object: &podlab_model::Object| (object.key(), object.label(key).map(str::to_owned));
     Ok(list.items.iter().map(entry).collect())
 }

@@ -28,7 +28,7 @@ pub(super) fn revisions(
     let selector = Selector::from_typed(selector_of(set));
     let selector = selector.map_err(|error| Failure::client(error.to_string()))?.to_string();
     let list = session.list(Kind::ControllerRevision, set.namespace(), &selector, "")?;
-    let uid = set.meta().uid();
+    let uid = set.uid();
     let owned = list.items.iter().filter_map(Object::get::<ControllerRevision>);
     let owned = owned.filter(|one| one.metadata.controller().is_some_and(|owner| owner.uid == uid));
     Ok(owned.map(|one| (one.revision, Arc::clone(one))).collect())

@@ -40,7 +40,7 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let mut failures = found.failures.clone();
     session.each(&found.items, &mut failures, |session, item| {
         let kind = item.object.kind();
-        if item.object.meta().annotation(LAST_APPLIED).is_some() {
+        if item.object.annotation(LAST_APPLIED).is_some() {
             let name = format!("{}/{}", kind.plural(), item.object.name());
             session.warn(&format!(
                 "resource {name} was previously managed with 'kubectl apply'. Rolling back will not update the {LAST_APPLIED} \
