@@ -131,7 +131,7 @@ pub fn enqueue_adopters<O: Resource>(
     caches: &Caches,
     enqueue: &mut Enqueue,
 ) {
-    let meta = orphan.meta();
+    let meta = orphan.common();
     if meta.controller().is_some() || meta.label_map().is_empty() {
         return;
     }
