@@ -1,28 +1,45 @@
-//! An index of a store that is built when it is first read. Most stores are never asked for most of theirs.
+//! An index of a store that is built when it is read, and dropped when it has not been read for long. Most stores are never
+//! asked for most of theirs.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use podlab_model::Object;
+use podlab_model::meta::is_same_text;
+
+/// An index is dropped after so many moves without a reader, and one more for every second object. To build it again then costs
+/// about what those moves have.
+const UNREAD_MOVES_MIN: usize = 64;
 
 /// Slots by [`sort_key`].
 type Group = BTreeMap<Arc<str>, usize>;
 type Groups = BTreeMap<Arc<str>, Group>;
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub(super) struct Index {
     /// The group of an object, if it is in one.
     group_of: fn(&Object) -> Option<&str>,
     /// Checkpoints share it until an object changes its group.
     groups: OnceLock<Arc<Groups>>,
+    /// How many objects may still change their group before the next read.
+    moves_left: AtomicUsize,
+}
+
+impl Clone for Index {
+    fn clone(&self) -> Self {
+        let moves_left = self.moves_left.load(Ordering::Relaxed).into();
+        Self { group_of: self.group_of, groups: self.groups.clone(), moves_left }
+    }
 }
 
 impl Index {
     pub(super) fn by(group_of: fn(&Object) -> Option<&str>) -> Self {
-        Self { group_of, groups: OnceLock::new() }
+        Self { group_of, groups: OnceLock::new(), moves_left: AtomicUsize::new(0) }
     }
 
     pub(super) fn groups(&self, slots: &[Option<Object>]) -> &Groups {
+        self.moves_left.store(UNREAD_MOVES_MIN + slots.len() / 2, Ordering::Relaxed);
         self.groups.get_or_init(|| {
             let mut groups = Groups::new();
             for (slot, object) in slots.iter().enumerate() {
@@ -40,8 +57,15 @@ impl Index {
             return;
         }
         let (old, new) = (self.membership(old), self.membership(new));
-        let has_moved = old.map(|(group, _)| group) != new.map(|(group, _)| group);
-        let Some(groups) = self.groups.get_mut().filter(|_| has_moved).map(Arc::make_mut) else { return };
+        if old.zip(new).map_or(old.is_none() && new.is_none(), |((old, _), (new, _))| is_same_text(old, new)) {
+            return;
+        }
+        let Some(moves_left) = self.moves_left.get_mut().checked_sub(1) else {
+            self.groups.take();
+            return;
+        };
+        *self.moves_left.get_mut() = moves_left;
+        let groups = Arc::make_mut(self.groups.get_mut().expect("the index is built"));
         if let Some((group, object)) = old {
             let members = groups.get_mut(group).expect("an object is in its group");
             members.remove(&*sort_key(object));

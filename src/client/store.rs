@@ -123,3 +123,28 @@ fn is_named(slots: &[Option<Object>], slot: usize, namespace: &str, name: &str) 
         .as_ref()
         .is_some_and(|object| is_same_text(object.name(), name) && is_same_text(object.namespace(), namespace))
 }
+
+#[cfg(test)]
+mod tests {
+    use podlab_engine::Seed;
+
+    use super::*;
+
+    #[test]
+    fn the_pods_of_a_node_are_right_however_long_nobody_has_asked() {
+        let (mut store, mut model) = (Store::default(), BTreeMap::new());
+        let mut random = Seed(1).stream("store");
+        for unread in [1, 10, 500, 1, 500] {
+            for _ in 0..unread {
+                let (name, node) = (format!("pod-{}", random.below(50)), format!("node-{}", random.below(3)));
+                let mut pod = Pod::default();
+                pod.metadata.name = Some(name.clone());
+                pod.set_node_name(node.as_str());
+                store.insert(pod.into());
+                model.insert(name, node);
+            }
+            let expected = model.iter().filter(|(_, node)| *node == "node-1").map(|(name, _)| name.as_str());
+            assert!(store.on_node("node-1").map(Object::name).eq(expected));
+        }
+    }
+}
