@@ -2,12 +2,12 @@
 //!
 //! Models `pkg/controller/garbagecollector/graph_builder.go`.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use crate::rest_mapper::preferred_kind;
 use podlab_client::{Caches, Delta};
-use podlab_engine::FastMap;
+use podlab_engine::{FastMap, FastSet};
 use podlab_model::apiextensions::CustomResourceDefinition;
 use podlab_model::metav1::{ObjectMeta, OwnerReference};
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
@@ -23,7 +23,7 @@ pub const ORPHAN: &str = "orphan";
 #[derive(Clone, Debug, Default)]
 pub struct Graph {
     nodes: Arc<FastMap<Arc<str>, ObjectKey>>,
-    dependents: Arc<FastMap<Arc<str>, Arc<BTreeSet<ObjectKey>>>>,
+    dependents: Arc<FastMap<Arc<str>, Arc<FastSet<ObjectKey>>>>,
     absent: VecDeque<Arc<str>>,
     /// The kinds of CustomResourceDefinitions, by the name of the definition.
     declared: BTreeMap<Arc<str>, Kind>,
@@ -85,7 +85,7 @@ impl Graph {
         for owner in meta.owners() {
             let by_owner = Arc::make_mut(&mut self.dependents);
             if let Some(dependents) = by_owner.get_mut(owner.uid.as_str()) {
-                Arc::make_mut(dependents).remove(key);
+                Arc::make_mut(dependents).swap_remove(key);
                 if dependents.is_empty() {
                     by_owner.swap_remove(owner.uid.as_str());
                 }
@@ -112,16 +112,23 @@ impl Graph {
         self.nodes.get(uid)
     }
 
+    /// In the order of their keys.
     pub fn dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> {
+        let mut keys: Vec<_> = self.unsorted_dependents(uid).collect();
+        keys.sort_unstable();
+        keys.into_iter()
+    }
+
+    pub fn unsorted_dependents(&self, uid: &str) -> impl Iterator<Item = &ObjectKey> + use<'_> {
         self.dependents.get(uid).into_iter().flat_map(|keys| keys.iter())
     }
 
-    /// The dependents that block the foreground deletion of an owner.
+    /// The dependents that block the foreground deletion of an owner, unsorted.
     pub fn blockers<'a>(&'a self, uid: &'a str, caches: &'a Caches) -> impl Iterator<Item = &'a Object> {
         let blocks = move |object: &&Object| {
             object.owners().iter().any(|owner| owner.uid == uid && owner.block_owner_deletion == Some(true))
         };
-        self.dependents(uid).filter_map(|key| cached(key, caches)).filter(blocks)
+        self.unsorted_dependents(uid).filter_map(|key| cached(key, caches)).filter(blocks)
     }
 
     /// Whether all owners exist and are not being deleted in the foreground.

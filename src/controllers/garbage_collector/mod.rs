@@ -108,7 +108,8 @@ impl Controller for GarbageCollector {
         }
         self.report_unreachable_owners(object, recorder, ctx);
         let uid = meta.uid();
-        let dependents = || self.graph.dependents(uid).filter_map(|key| cached(key, caches));
+        let dependents = || self.graph.unsorted_dependents(uid).filter_map(|key| cached(key, caches));
+        let orphans = || self.graph.dependents(uid).filter_map(|key| cached(key, caches)).cloned().collect();
         let sync = Sync {
             uid: uid.to_owned(),
             phase: Phase::Item,
@@ -117,7 +118,7 @@ impl Controller for GarbageCollector {
             blocked: self.graph.blockers(uid, caches).next().is_some(),
             has_dependents: dependents().next().is_some(),
             in_cycle: dependents().any(|one| is_deleting_dependents(one.common())),
-            orphans: if is_orphaning(meta) { dependents().cloned().collect() } else { Vec::new() },
+            orphans: if is_orphaning(meta) { orphans() } else { Vec::new() },
         };
         self.syncs.insert(key.clone(), sync);
         let request = ctx.request(Verb::Get, key.kind, &key.namespace).named(key.name.clone());
