@@ -29,7 +29,9 @@ pub enum Signal {
     Cancel { server: ControlPlaneIndex, actor: ActorId, call_id: CallId },
     /// A timer of an API server may have expired.
     ServerWake(ControlPlaneIndex),
-    /// A response, watch event or timer reaches a component.
+    /// A timer of a component runs out, unless the actor has restarted since.
+    Timer { actor: ActorId, incarnation: u32, cause: CauseId, purpose: u16, number: u64 },
+    /// A response or watch event reaches a component.
     Deliver {
         actor: ActorId,
         /// The message is dropped if the actor has restarted since.

@@ -1,6 +1,6 @@
 //! The event loop: takes the next scheduled signal and dispatches it to its component.
 
-use podlab_client::{Component, Ctx, Incoming};
+use podlab_client::{Component, Ctx, Incoming, Timer};
 use podlab_engine::{CauseId, SimTime};
 use podlab_kubectl::{Reply, Workspace};
 use podlab_kubelet::StreamInput;
@@ -26,6 +26,9 @@ impl Cluster {
             Signal::ServerWake(server) => self.on_server_wake(server),
             Signal::Deliver { actor, incarnation, cause, incoming } => {
                 self.on_deliver(actor, incarnation, cause, *incoming)
+            }
+            Signal::Timer { actor, incarnation, cause, purpose, number } => {
+                self.on_deliver(actor, incarnation, cause, Incoming::Timer(Timer::new(purpose, number)))
             }
             Signal::WatchBatch { actor, call_id } => self.on_watch_batch(actor, call_id),
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),

@@ -1,7 +1,7 @@
 //! The transport between components and API servers: requests, responses, watch events, timeouts and connection errors.
 
 use podlab_apiserver::{CallId, Caller, Effect as ServerEffect, Inbound, Outcome, Payload, Request, Status, Verb};
-use podlab_client::{Effect, Incoming};
+use podlab_client::{Effect, Incoming, Timer};
 use podlab_engine::{CauseId, SimDuration};
 use podlab_model::metrics;
 
@@ -63,7 +63,10 @@ impl Cluster {
                 Effect::Request(call_id, request) => self.send_request(id, cause, call_id, request),
                 Effect::Tell(request) => self.send_one_way(id, cause, request),
                 Effect::Cancel(call_id) => self.send_cancel(id, call_id),
-                Effect::Timer(delay, timer) => self.deliver(id, cause, Incoming::Timer(timer), delay),
+                Effect::Timer(delay, Timer { purpose, number }) => {
+                    let incarnation = self.actors[id].incarnation;
+                    self.schedule_after(delay, Signal::Timer { actor: id, incarnation, cause, purpose, number });
+                }
                 Effect::Exit(message) => return self.on_exit(id, cause, &message),
             }
         }
