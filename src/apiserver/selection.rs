@@ -62,6 +62,14 @@ impl Selection {
         self.required_value("spec.nodeName").filter(|_| self.kind == Kind::Pod)
     }
 
+    /// Whether it selects exactly the Pods of one node, as a kubelet does.
+    pub(super) fn is_only_by_node(&self) -> bool {
+        self.required_node().is_some()
+            && self.fields.terms().len() == 1
+            && self.labels.is_empty()
+            && self.namespace.is_empty()
+    }
+
     /// The keys that can match. Source: `SelectionPredicate.MatchesSingle`.
     pub(super) fn key_range(&self) -> KeyRange {
         match self.required_value("metadata.name") {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::selection::Selection;
 use podlab_engine::FastMap;
+use podlab_model::meta::is_same_text;
 use podlab_model::{Object, Pod, Resource};
 
 use super::{Change, WatchId};
@@ -45,24 +46,24 @@ impl Index {
             && [&self.by_namespace, &self.by_name, &self.by_node].iter().all(|all| all.is_empty())
     }
 
-    /// Calls `visit` once for each watch that may match the change.
-    pub(super) fn for_each_candidate(&self, change: &Change, mut visit: impl FnMut(WatchId)) {
+    /// Calls `visit` once for each watch that may match the change, with the node if it watches one.
+    pub(super) fn for_each_candidate(&self, change: &Change, mut visit: impl FnMut(WatchId, Option<&str>)) {
         let object = change.object();
-        self.cluster_wide.iter().for_each(|id| visit(*id));
-        let mut visit_bucket = |buckets: &Buckets, key: &str| {
-            buckets.get(key).into_iter().flatten().for_each(|id| visit(*id));
+        self.cluster_wide.iter().for_each(|id| visit(*id, None));
+        let mut visit_bucket = |buckets: &Buckets, key: &str, node: Option<&str>| {
+            buckets.get(key).into_iter().flatten().for_each(|id| visit(*id, node));
         };
         if !self.by_namespace.is_empty() {
-            visit_bucket(&self.by_namespace, object.namespace());
+            visit_bucket(&self.by_namespace, object.namespace(), None);
         }
         if !self.by_name.is_empty() {
-            visit_bucket(&self.by_name, object.name());
+            visit_bucket(&self.by_name, object.name(), None);
         }
         if !self.by_node.is_empty() {
             let (before, after) = (node_of(change.before.as_ref()), node_of(change.after.as_ref()));
-            visit_bucket(&self.by_node, after);
-            if before != after {
-                visit_bucket(&self.by_node, before);
+            visit_bucket(&self.by_node, after, Some(after));
+            if !is_same_text(before, after) {
+                visit_bucket(&self.by_node, before, Some(before));
             }
         }
     }
@@ -86,6 +87,6 @@ fn remove_from(bucket: &mut Bucket, id: WatchId) {
 }
 
 /// The node of a Pod; empty for everything else.
-fn node_of(object: Option<&Object>) -> &str {
+pub(super) fn node_of(object: Option<&Object>) -> &str {
     object.and_then(Pod::of).map_or("", |pod| pod.node_name())
 }

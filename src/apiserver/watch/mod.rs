@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 use podlab_engine::{CauseId, FastMap, SimTime};
 use podlab_etcd::{Event, KeyRange, Revision, Store};
 use podlab_model::custom_kind::kinds_of;
+use podlab_model::meta::is_same_text;
 use podlab_model::{Kind, Object};
 
 use super::conversion;
@@ -26,7 +27,7 @@ use super::stored::{Stored, with_revision};
 
 use backlog::Backlog;
 pub(super) use backlog::Batch;
-use index::Index;
+use index::{Index, node_of};
 
 type WatchId = u64;
 
@@ -35,6 +36,8 @@ struct Watch {
     caller: Caller,
     call_id: CallId,
     selection: Selection,
+    /// Saves reading the selection, which for one of thousands of kubelets is not in the processor's cache.
+    is_only_by_node: bool,
     /// Changes up to this revision have been sent or were not requested.
     seen: Revision,
     bookmarks: bool,
@@ -75,6 +78,16 @@ impl Watch {
         }
     }
 
+    /// `node` is the one under which the watch is indexed.
+    fn event_for(&self, change: &Change, node: Option<&str>) -> Option<WatchEvent> {
+        match node.filter(|_| self.is_only_by_node) {
+            Some(node) => {
+                change.event_where(|pod| is_same_text(node_of(Some(pod)), node), Kind::Pod, self.managed_fields)
+            }
+            None => change.to_watch_event(&self.selection, self.managed_fields),
+        }
+    }
+
     /// Appends to this watch's pending batch, or starts a new one.
     fn send(&mut self, event: WatchEvent, effects: &mut Vec<Effect>) {
         if let Some(Effect::Watch { caller, call_id, events }) = effects.get_mut(self.last_effect_index)
@@ -97,7 +110,17 @@ impl Watches {
         self.by_call_id.insert((caller, call_id), self.next_id);
         self.watches.insert(
             self.next_id,
-            Watch { caller, call_id, selection, seen, bookmarks, managed_fields, until, last_effect_index: 0 },
+            Watch {
+                caller,
+                call_id,
+                is_only_by_node: selection.is_only_by_node(),
+                selection,
+                seen,
+                bookmarks,
+                managed_fields,
+                until,
+                last_effect_index: 0,
+            },
         );
         self.next_id
     }
@@ -192,11 +215,11 @@ impl Watches {
                 self.watches.values_mut().for_each(|watch| watch.selection.follow_definition(&served));
             }
             let Some(index) = self.index.get(&change.kind()) else { continue };
-            index.for_each_candidate(&change, |id| {
+            index.for_each_candidate(&change, |id, node| {
                 let Some(watch) = self.watches.get_mut(&id).filter(|watch| watch.seen < event.revision) else { return };
                 if conversion::has_webhook(watch.selection.kind()) || self.backlogs.contains_key(&id) {
                     self.backlogs.entry(id).or_default().changes.push(change.clone());
-                } else if let Some(watch_event) = change.to_watch_event(&watch.selection, watch.managed_fields) {
+                } else if let Some(watch_event) = watch.event_for(&change, node) {
                     // The transaction may hold more for this watch.
                     watch.seen = Revision(event.revision.0 - 1);
                     watch.send(watch_event, effects);
@@ -259,8 +282,12 @@ impl Change {
 
     /// The event for a watch with this selection, if any.
     pub(super) fn to_watch_event(&self, selection: &Selection, managed_fields: bool) -> Option<WatchEvent> {
-        let matched_before = self.before.as_ref().filter(|object| selection.matches(object));
-        let matched_after = self.after.as_ref().filter(|object| selection.matches(object));
+        self.event_where(|object| selection.matches(object), selection.kind(), managed_fields)
+    }
+
+    fn event_where(&self, matches: impl Fn(&Object) -> bool, served: Kind, managed_fields: bool) -> Option<WatchEvent> {
+        let [matched_before, matched_after] =
+            [&self.before, &self.after].map(|side| side.as_ref().filter(|it| matches(it)));
         let (kind, object) = match (matched_before, matched_after) {
             (None, None) => return None,
             (None, Some(object)) => (WatchEventKind::Added, object.clone()),
@@ -269,7 +296,7 @@ impl Change {
             (Some(object), None) => (WatchEventKind::Deleted, with_revision(object, self.revision)),
         };
         let mut object = if managed_fields { self.ownership.with_managed_fields(object) } else { object };
-        conversion::relabel(&mut object, selection.kind());
+        conversion::relabel(&mut object, served);
         Some(WatchEvent { kind, object, revision: self.revision.0, cause: self.cause })
     }
 }
