@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use podlab_engine::{FastMap, FastSet, SimTime, Stream};
+use podlab_engine::{FastMap, SimTime, Stream};
 use podlab_model::per_pod_spec::{TOKEN_VOLUME_PREFIX, TOKEN_VOLUME_SUFFIX_LENGTH};
 use podlab_model::{Kind, Meta, Pod};
 
@@ -24,8 +24,8 @@ pub(crate) fn is_frequent_key(key: &str) -> bool {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AdmissionCache {
-    /// They exist and are not terminating.
-    pub(super) active_namespaces: FastSet<Arc<str>>,
+    /// They exist and are not terminating. With whether they have a ResourceQuota.
+    pub(super) active_namespaces: FastMap<Arc<str>, bool>,
     /// By `generateName`.
     templates: FastMap<String, AdmittedPod>,
 }
@@ -41,7 +41,11 @@ pub(crate) struct AdmittedPod {
 
 impl AdmissionCache {
     pub(crate) fn is_active(&self, namespace: &str) -> bool {
-        self.active_namespaces.contains(namespace)
+        self.active_namespaces.contains_key(namespace)
+    }
+
+    pub(super) fn lacks_quotas(&self, namespace: &str) -> bool {
+        self.active_namespaces.get(namespace) == Some(&false)
     }
 
     /// Whether other Pods may be submitted exactly like this one. A controller sends its Pods with one shared spec.

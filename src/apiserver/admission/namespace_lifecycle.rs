@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use crate::request::{Request, Subresource};
 use crate::status::{FieldCause, Status};
+use crate::storage_key;
 use podlab_model::core::Namespace;
 use podlab_model::{Kind, Meta, Object};
 
@@ -32,7 +33,8 @@ pub(super) fn admit(object: &Object, ctx: &mut AdmissionCtx<'_>) -> Result<(), B
         return Err(Box::new(terminating_error(object, request)));
     }
     if let Some(cache) = ctx.cache.as_mut().filter(|_| !is_terminating) {
-        cache.active_namespaces.insert(Arc::clone(&request.namespace));
+        let has_quotas = ctx.store.count(&storage_key::range(Kind::ResourceQuota, &request.namespace)) > 0;
+        cache.active_namespaces.insert(Arc::clone(&request.namespace), has_quotas);
     }
     Ok(())
 }

@@ -25,7 +25,9 @@ pub struct Charge {
 /// Computes the charges of a write against the quotas of its namespace, or the reason for rejecting it.
 pub(crate) fn charges(object: &Object, old: Option<&Object>, ctx: &AdmissionCtx<'_>) -> Result<Vec<Charge>, String> {
     // Source: `ignoredResources` of `pkg/quota/v1/install/registry.go`.
-    if object.kind() == Kind::Event {
+    if object.kind() == Kind::Event
+        || ctx.cache.as_ref().is_some_and(|cache| cache.lacks_quotas(&ctx.request.namespace))
+    {
         return Ok(Vec::new());
     }
     let quotas = lookup_all::<ResourceQuota>(ctx.store, &ctx.request.namespace);
