@@ -48,6 +48,8 @@ pub(super) struct EquivalenceClass {
 pub(super) struct RelativeScores {
     pub plugin: usize,
     pub raw: Vec<i64>,
+    /// No node has had another score, as with taints in most clusters.
+    pub is_zero: bool,
 }
 
 impl EquivalenceClass {
@@ -61,7 +63,7 @@ impl EquivalenceClass {
             if point.pre_score(&mut state, pod, snapshot, &[]) {
                 match point.is_absolute() {
                     true => absolute_scorers.push((index, weight)),
-                    false => relative.push(RelativeScores { plugin: index, raw: Vec::new() }),
+                    false => relative.push(RelativeScores { plugin: index, raw: Vec::new(), is_zero: true }),
                 }
             }
         }
@@ -137,8 +139,9 @@ impl EquivalenceClass {
             |plugin: usize| profile.plugin(plugin).as_score().map_or(0, |point| point.score(&self.state, pod, node));
         self.absolute_scores[node_index] =
             self.absolute_scorers.iter().map(|(plugin, weight)| weight * score(*plugin)).sum();
-        for index in 0..self.relative.len() {
-            self.relative[index].raw[node_index] = score(self.relative[index].plugin);
+        for scores in &mut self.relative {
+            scores.raw[node_index] = score(scores.plugin);
+            scores.is_zero &= scores.raw[node_index] == 0;
         }
     }
 }

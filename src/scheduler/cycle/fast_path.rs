@@ -146,9 +146,11 @@ impl Search {
                 self.examined += rest.len();
                 return;
             };
-            self.feasible.push(first + verdicts.len() - rest.len() + next);
-            self.examined += next + 1;
-            rest = &rest[next + 1..];
+            let start = first + verdicts.len() - rest.len() + next;
+            let length = feasible_run(&rest[next..rest.len().min(next + wanted - self.feasible.len())]);
+            self.feasible.extend(start..start + length);
+            self.examined += next + length;
+            rest = &rest[next + length..];
         }
     }
 
@@ -157,6 +159,12 @@ impl Search {
         let end = self.start + self.examined;
         [self.start..end.min(nodes), 0..end.saturating_sub(nodes)]
     }
+}
+
+/// How many of the first nodes are feasible.
+fn feasible_run(verdicts: &[u16]) -> usize {
+    let start = 16 * verdicts.as_chunks().0.iter().take_while(|chunk| **chunk == [FEASIBLE; 16]).count();
+    start + verdicts[start..].iter().take_while(|verdict| **verdict == FEASIBLE).count()
 }
 
 impl NonLocalAnswers {
@@ -252,7 +260,8 @@ impl Buffers {
     ) -> Vec<i64> {
         let mut totals = std::mem::take(&mut self.totals);
         totals.clear();
-        totals.extend(feasible.iter().map(|node_index| class.absolute_scores[*node_index]));
+        let everywhere = uniform_score(profile, class, state);
+        totals.extend(feasible.iter().map(|node_index| class.absolute_scores[*node_index] + everywhere));
         let raw = &mut self.raw;
         for (index, plugin, weight) in profile.scorers() {
             let Some(point) = plugin.as_score() else { continue };
@@ -262,6 +271,9 @@ impl Buffers {
             }
             raw.clear();
             if let Some(known) = class.relative.iter().find(|one| one.plugin == index) {
+                if known.is_zero {
+                    continue;
+                }
                 raw.extend(feasible.iter().map(|node_index| known.raw[*node_index]));
             } else if !point.is_local() && point.pre_score(state, pod, context.snapshot, feasible) {
                 raw.extend(feasible.iter().map(|node_index| point.score(state, pod, context.snapshot.at(*node_index))));
@@ -275,10 +287,25 @@ impl Buffers {
     }
 }
 
+/// What the plugins add whose raw score is 0 for all nodes.
+fn uniform_score(profile: &Profile, class: &EquivalenceClass, state: &CycleState) -> i64 {
+    let is_zero = |index| class.relative.iter().any(|one| one.plugin == index && one.is_zero);
+    let weighted = profile.scorers().filter(|(index, ..)| is_zero(*index)).map(|(_, plugin, weight)| {
+        let mut score = [0];
+        plugin.as_score().expect("it has scored").normalize(state, &mut score);
+        weight * score[0]
+    });
+    weighted.sum()
+}
+
 fn diagnosis(class: &EquivalenceClass, non_local: &NonLocalAnswers, search: &Search, nodes: usize) -> Diagnosis {
     let has_node_outcomes = nodes <= MAX_NODES_WITH_OUTCOMES || search.feasible.is_empty();
-    if search.feasible.len() == search.examined && !has_node_outcomes {
-        return Diagnosis { feasible: search.feasible.len(), ..Diagnosis::default() };
+    let mut diagnosis = if has_node_outcomes { Diagnosis::new(nodes) } else { Diagnosis::default() };
+    if search.feasible.len() == search.examined {
+        for range in search.ranges(nodes).into_iter().filter(|_| has_node_outcomes) {
+            diagnosis.seen[range].fill(NodeOutcome::Feasible);
+        }
+        return Diagnosis { feasible: search.feasible.len(), ..diagnosis };
     }
     let answers = non_local.masks.iter().flat_map(|(plugin, mask, _)| mask.answers.iter().map(|one| (*plugin, one)));
     let known = class.patterns.iter().map(|(plugin, rejection)| (*plugin, rejection));
@@ -286,7 +313,6 @@ fn diagnosis(class: &EquivalenceClass, non_local: &NonLocalAnswers, search: &Sea
     let all: Vec<(usize, &Rejection)> = known.chain(answers).chain(asked).collect();
     let codes = search.codes.as_ref().unwrap_or(&class.verdicts);
     let mut counts = vec![0; all.len()];
-    let mut diagnosis = if has_node_outcomes { Diagnosis::new(nodes) } else { Diagnosis::default() };
     // Neighbouring nodes often have the same code, so runs of equal codes are counted at once.
     let runs = |range: Range<usize>| codes[range].chunk_by(|one, next| one == next).map(|run| (run[0], run.len()));
     for (code, length) in search.ranges(nodes).into_iter().flat_map(runs) {

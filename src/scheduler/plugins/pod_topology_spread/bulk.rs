@@ -11,6 +11,9 @@ use super::scoring::{held_on, normalize, part};
 use super::weight::normalizing_weight;
 use super::{HOSTNAME, PodTopologySpread, REASON, REASON_LABEL, has_all_labels, includes};
 
+/// [`score_by_host`] needs fewer zones than this, and fewer Pods on each host.
+const CASES_MAX: usize = 16;
+
 /// The counts for `DoNotSchedule`.
 #[derive(Default)]
 struct HardCounts(Counts);
@@ -132,11 +135,53 @@ impl Bulk for PodTopologySpread {
         let SoftCounts(mut counts, mut buffers) = std::mem::take(context.cache.of::<SoftCounts>());
         if counts.update(self, false, context) {
             let requires_all = self.requires_all_labels(context.pod);
-            buffers.score(&counts, requires_all, context, feasible);
-            totals.iter_mut().zip(&buffers.raw).for_each(|(total, score)| *total += weight * score);
+            if !score_by_host(&counts, requires_all, feasible, weight, totals) {
+                buffers.score(&counts, requires_all, context, feasible);
+                totals.iter_mut().zip(&buffers.raw).for_each(|(total, score)| *total += weight * score);
+            }
         }
         *context.cache.of::<SoftCounts>() = SoftCounts(counts, buffers);
     }
+}
+
+/// The usual case: one constraint for hosts, all of which hold few of the Pods, and at most one more for a few zones. Then
+/// nodes differ in few ways, and each is scored once. Returns `false`, and adds nothing, in any other case.
+fn score_by_host(counts: &Counts, requires_all: bool, feasible: &[usize], weight: i64, totals: &mut [i64]) -> bool {
+    let ([by_host, by_zone], [hosts, zones]) = (&counts.constraints[..], counts.tallies.all()) else { return false };
+    let is_usual = by_host.key == HOSTNAME && by_zone.key != HOSTNAME && zones.domains.len < CASES_MAX;
+    if requires_all || !is_usual || hosts.domains.len != hosts.domains.by_node.len() {
+        return false;
+    }
+    // Every node is a domain of its own, and they are numbered in search order.
+    let case_of = |node_index: usize| (zones.domains.by_node[node_index] as usize, hosts.counts[node_index] as usize);
+    let mut held_by_zone = [0_u32; CASES_MAX];
+    for (zone, held) in feasible.iter().map(|node_index| case_of(*node_index)) {
+        if held >= CASES_MAX {
+            return false;
+        }
+        held_by_zone[zone] |= 1 << held;
+    }
+    let present = || (0..=zones.domains.len).filter(|zone| held_by_zone[*zone] != 0);
+    let cases = || present().flat_map(|zone| (0..CASES_MAX).map(move |held| (zone, held)));
+    let cases = || cases().filter(|(zone, held)| held_by_zone[*zone] & 1 << held != 0);
+    let weights = [feasible.len(), present().count()].map(normalizing_weight);
+    let raw = |(zone, held): (usize, usize)| {
+        let of_zone = (zone < zones.domains.len).then(|| part(zones.counts[zone].into(), by_zone, weights[1]));
+        rounded(part(held as i64, by_host, weights[0]) + of_zone.unwrap_or(0.0))
+    };
+    let mut scores: Vec<i64> = cases().map(raw).collect();
+    normalize(&mut scores, |_| false);
+    let mut table = [[0_i32; CASES_MAX]; CASES_MAX];
+    cases().zip(scores).for_each(|((zone, held), score)| table[zone][held] = score as i32);
+    for (total, (zone, held)) in totals.iter_mut().zip(feasible.iter().map(|node_index| case_of(*node_index))) {
+        *total += weight * i64::from(table[zone][held]);
+    }
+    true
+}
+
+/// Unlike `round`, this needs no call of a library function.
+fn rounded(score: f64) -> i64 {
+    (score + 0.5_f64.copysign(score)) as i64
 }
 
 /// Allows the domains where another Pod does not exceed `maxSkew`.
@@ -183,8 +228,7 @@ impl Buffers {
             }
         }
         self.raw.clear();
-        // Unlike `round`, this needs no call of a library function.
-        self.raw.extend(self.scores.iter().map(|score| (score + 0.5_f64.copysign(*score)) as i64));
+        self.raw.extend(self.scores.iter().copied().map(rounded));
         let ignored = &self.ignored;
         normalize(&mut self.raw, |index| ignored.get(index).copied().unwrap_or(false));
     }
