@@ -41,6 +41,39 @@ pub struct Rejection {
     pub message: String,
 }
 
+/// What is certainly free on the node, so that most admissions need not read all other Pods. Pods that end are not noticed.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Room([i64; 4]);
+
+impl Room {
+    const NAMES: [&str; 4] = ["cpu", "memory", "ephemeral-storage", "pods"];
+
+    /// What the node has left beside `workers`.
+    pub fn beside<'a>(workers: impl Iterator<Item = &'a PodWorker>, allocatable: &BTreeMap<String, String>) -> Self {
+        let capacity = |name: &str| allocatable.get(name).and_then(|text| capacity_of(name, text)).unwrap_or(i64::MAX);
+        let mut room = Self(Self::NAMES.map(capacity));
+        workers.for_each(|worker| room.take(&worker.requests));
+        room
+    }
+
+    pub fn take(&mut self, requests: &Resources) {
+        self.0.iter_mut().zip(Self::amounts(requests)).for_each(|(free, amount)| *free = free.saturating_sub(amount));
+    }
+
+    #[must_use]
+    pub fn holds(&self, requests: &Resources) -> bool {
+        requests.extended.is_empty() && self.0.iter().zip(Self::amounts(requests)).all(|(free, amount)| amount <= *free)
+    }
+
+    fn amounts(requests: &Resources) -> [i64; 4] {
+        [requests.milli_cpu, requests.memory, requests.ephemeral_storage, 1]
+    }
+}
+
+fn capacity_of(name: &str, text: &str) -> Option<i64> {
+    Quantity::parse(text).ok().map(|capacity| if name == "cpu" { capacity.milli_value() } else { capacity.value() })
+}
+
 /// Whether the node can take a Pod in addition to `others`.
 pub fn admit<'a>(
     worker: &PodWorker,
@@ -50,7 +83,9 @@ pub fn admit<'a>(
     let pod = &worker.pod;
     check_pressure(worker, scope)?;
     check_sysctls(pod)?;
-    fits_allocatable(&worker.requests, others.clone(), &with_extended(&scope.shared.config.allocatable, scope))?;
+    if !scope.shared.room.holds(&worker.requests) {
+        fits_allocatable(&worker.requests, others.clone(), &with_extended(&scope.shared.config.allocatable, scope))?;
+    }
     if let Some(node) = scope.node() {
         check_node_affinity(pod, node)?;
         let taints = node.spec.as_ref().and_then(|spec| spec.taints.as_deref()).unwrap_or_default();
@@ -135,8 +170,7 @@ pub(super) fn fits_allocatable<'a>(
         count += 1;
     }
     for (name, text) in allocatable {
-        let Ok(capacity) = Quantity::parse(text) else { continue };
-        let capacity = if name == "cpu" { capacity.milli_value() } else { capacity.value() };
+        let Some(capacity) = capacity_of(name, text) else { continue };
         let (requested, used) = if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };
         if requested > 0 && used + requested > capacity {
             let message = format!(

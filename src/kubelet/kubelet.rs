@@ -11,7 +11,7 @@ use podlab_machine::MachineEvent;
 use podlab_model::core::Node;
 use podlab_model::{Kind, Meta, Pod, Resource};
 
-use super::admission;
+use super::admission::{self, Room};
 use super::config::{KubeletConfig, NodeNetwork};
 use super::cpu_manager::CpuManager;
 use super::csi_node::CsiNodeReporter;
@@ -80,6 +80,7 @@ impl Kubelet {
             streams: Streams::default(),
             resizes: BTreeSet::new(),
             disks_changed: false,
+            room: Room::default(),
             pressure: Pressure::default(),
             is_shutting_down: false,
         };
@@ -263,6 +264,9 @@ impl Kubelet {
         if worker.resize.wanted.is_some() {
             scope.shared.resizes.insert(number);
         }
+        if !scope.shared.room.holds(&worker.requests) {
+            scope.shared.room = Room::beside(others(), &scope.shared.config.allocatable);
+        }
         let rejection = match is_known || pod.is_terminal() || pod.metadata.is_terminating() {
             true => None,
             false => admission::admit(&worker, others(), &scope).err(),
@@ -277,6 +281,7 @@ impl Kubelet {
             let message = scope.shared.cpus.allocate(&pod, scope.machine).err()?;
             Some(admission::Rejection { reason: "UnexpectedAdmissionError".to_owned(), message })
         });
+        scope.shared.room.take(&worker.requests);
         self.numbers.insert(pod.metadata.shared_uid(), number);
         self.workers.insert(number, Arc::new(worker));
         for victim in victims {

@@ -11,6 +11,7 @@ use podlab_machine::{ContainerId, Machine, PullId, SandboxId};
 use podlab_model::resources::{Resources, pod_requests};
 use podlab_model::{LazyPodStatus, Meta, Pod, PodPhase};
 
+use super::admission::Room;
 use super::container_slot::ContainerSlot;
 use super::ephemeral;
 use super::eviction::local_storage;
@@ -333,6 +334,11 @@ impl PodWorker {
         }
     }
 
+    pub(super) fn update_requests(&mut self, scope: &mut Scope<'_, '_>) {
+        self.requests = self.allocated_requests();
+        scope.shared.room = Room::default();
+    }
+
     /// The Pod has changed in the API.
     pub fn update(&mut self, pod: Arc<Pod>, cause: CauseId, scope: &mut Scope<'_, '_>) {
         let pod = self.with_allocated_resources(ephemeral::merged(pod), scope);
@@ -345,7 +351,7 @@ impl PodWorker {
         self.pod = pod;
         self.add_ephemeral_slots();
         if spec_changed {
-            self.requests = self.allocated_requests();
+            self.update_requests(scope);
             self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         }
         let meta = self.pod.metadata.common();

@@ -177,7 +177,7 @@ impl PodWorker {
         let before = std::mem::replace(&mut self.pod, wanted);
         self.has_storage_limits = local_storage::has_limits(&self.pod.spec);
         self.resize = Resize { is_in_progress: true, ..Resize::default() };
-        self.requests = self.allocated_requests();
+        self.update_requests(scope);
         for slot in &mut self.slots {
             let (old, new) = (slot.spec(&before).resources.as_ref(), slot.spec(&self.pod).resources.as_ref());
             let has = slot.actual_resources.as_deref().or(old);
@@ -212,7 +212,7 @@ impl PodWorker {
         }
         self.resize.is_in_progress = false;
         self.resize.error = None;
-        self.requests = self.allocated_requests();
+        self.update_requests(scope);
         let text = format!("Pod resize completed: {}", resources_json(&self.pod, ""));
         let pod = Arc::clone(&self.pod);
         scope.pod_event(&pod, EventType::Normal, "ResizeCompleted", text);

@@ -10,6 +10,7 @@ use podlab_machine::{ContainerId, DnsConfig, ExecId, Machine, PullId, SandboxId,
 use podlab_model::core::{Node, ObjectReference};
 use podlab_model::{Kind, Pod};
 
+use super::admission::Room;
 use super::config::{KubeletConfig, NodeNetwork};
 use super::cpu_manager::CpuManager;
 use super::eviction::Pressure;
@@ -91,6 +92,8 @@ pub struct Shared {
     pub resizes: BTreeSet<PodNumber>,
     /// Volumes with a device were mounted or unmounted, so the Node status must be updated.
     pub disks_changed: bool,
+    /// Set to the default, which holds nothing, when the requests of a Pod change.
+    pub room: Room,
     pub network: NodeNetwork,
     pub cpus: CpuManager,
     pub pressure: Pressure,

@@ -174,3 +174,18 @@ spec:
     assert_eq!(field(&mut cluster, "hog", ".status.containerStatuses[0].resources.limits.memory"), "256Mi");
     assert!(!field(&mut cluster, "hog", ".status.conditions").contains("PodResize"));
 }
+
+#[test]
+fn the_kubelet_admits_by_what_a_resized_or_deleted_pod_leaves() {
+    let mut cluster = cluster_with_pods(&pod("web", "{requests: {cpu: 500m}}", ""));
+    let phase_of_bound = |cluster: &mut Cluster, name: &str| {
+        let manifest = pod(name, "{requests: {cpu: '2'}}", "  nodeName: node-1\n");
+        kubectl_with_stdin(cluster, "apply -f -", Some(&manifest));
+        wait(cluster, 5);
+        field(cluster, name, ".status.phase") + &field(cluster, name, ".status.reason")
+    };
+    resize(&mut cluster, "web", r#"{"requests":{"cpu":"3"}}"#);
+    assert_eq!(phase_of_bound(&mut cluster, "beside"), "FailedOutOfcpu");
+    kubectl(&mut cluster, "delete pod web");
+    assert_eq!(phase_of_bound(&mut cluster, "instead"), "Running");
+}
