@@ -8,6 +8,7 @@ use super::eviction;
 use super::hook::{HookResult, HookRun};
 use super::host::Host;
 use super::kubelet::{Kubelet, scope};
+use super::pod_worker::Stage;
 use super::probe;
 use super::probe_result;
 use super::shared::{Call, Requester, purpose};
@@ -49,6 +50,7 @@ impl Kubelet {
                     self.with_worker(number, host, ctx, |worker, scope| worker.sync(scope));
                 }
             }
+            purpose::FIRST_STATUS => self.publish_silent(host, ctx),
             purpose::PROBE => {
                 if let Some((number, slot, kind)) = probe::parse_timer_number(timer.number) {
                     ctx.cause = CauseId::NONE;
@@ -76,6 +78,19 @@ impl Kubelet {
                 streams::on_follow_timer(StreamId(timer.number), &mut scope(&mut self.shared, host, ctx));
             }
             _ => {}
+        }
+    }
+
+    fn publish_silent(&mut self, host: &mut Host<'_>, ctx: &mut Ctx<'_>) {
+        let (due, later): (Vec<_>, Vec<_>) =
+            self.shared.silent.iter().map(|(number, at)| (*number, *at)).partition(|(_, at)| *at <= ctx.now);
+        self.shared.silent = later.into_iter().collect();
+        for (number, _) in due {
+            self.with_worker(number, host, ctx, |worker, scope| {
+                if worker.stage == Stage::Sync {
+                    worker.publish(scope);
+                }
+            });
         }
     }
 

@@ -79,6 +79,7 @@ impl Kubelet {
             pleg: Pleg::default(),
             streams: Streams::default(),
             resizes: BTreeSet::new(),
+            silent: VecMap::new(),
             disks_changed: false,
             room: Room::default(),
             pressure: Pressure::default(),
@@ -221,6 +222,7 @@ impl Kubelet {
         let worker = Arc::make_mut(self.workers.get_mut(&number)?);
         let mut scope = scope(&mut self.shared, host, ctx);
         let result = action(worker, &mut scope);
+        worker.take_immediate_steps(&mut scope);
         if worker.is_finished() {
             worker.forget(&mut scope);
             if let Some(worker) = self.workers.remove(&number) {

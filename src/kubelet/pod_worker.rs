@@ -287,9 +287,20 @@ impl PodWorker {
     pub fn step_after(&mut self, span: SimDuration, scope: &mut Scope<'_, '_>) {
         let is_start_delay =
             self.stage == Stage::Sync && !matches!(self.activity, Activity::Container(_, Step::Hook(_)));
-        let at = if is_start_delay && scope.ctx.is_fast_start() { scope.now() } else { scope.now() + span };
+        if is_start_delay && scope.ctx.is_fast_start() {
+            self.step_at = Some(scope.now());
+            return;
+        }
+        let at = scope.now() + span;
         self.step_at = Some(at);
         scope.wake(self.number, at);
+    }
+
+    /// In a fast start, takes the steps that need no time and have no timer.
+    pub fn take_immediate_steps(&mut self, scope: &mut Scope<'_, '_>) {
+        while scope.ctx.is_fast_start() && self.step_at.take_if(|at| *at <= scope.now()).is_some() {
+            self.step_done(scope);
+        }
     }
 
     /// Computes the status again after `span`.

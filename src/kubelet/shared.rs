@@ -33,6 +33,8 @@ pub mod purpose {
     pub const FOLLOW: u16 = 6;
     pub const SHUTDOWN: u16 = 7;
     pub const CSI_NODE: u16 = 8;
+    /// Pods of a fast start must report their first status.
+    pub const FIRST_STATUS: u16 = 9;
 }
 
 /// Identifies a Pod within its kubelet.
@@ -90,6 +92,8 @@ pub struct Shared {
     pub streams: Streams,
     /// Pods with a pending resize.
     pub resizes: BTreeSet<PodNumber>,
+    /// Pods of a fast start that have reported nothing yet, each with its deadline.
+    pub silent: VecMap<PodNumber, SimTime>,
     /// Volumes with a device were mounted or unmounted, so the Node status must be updated.
     pub disks_changed: bool,
     /// Set to the default, which holds nothing, when the requests of a Pod change.

@@ -4,12 +4,12 @@
 
 use std::sync::Arc;
 
-use podlab_client::{Body, DeleteOptions, Outcome, Reason, Subresource, Verb};
+use podlab_client::{Body, DeleteOptions, Outcome, Reason, Subresource, Timer, Verb};
 use podlab_engine::SimDuration;
 use podlab_model::{Kind, Meta, Object, Pod};
 
 use super::pod_worker::{PodWorker, Stage};
-use super::shared::{Call, Scope};
+use super::shared::{Call, Scope, purpose};
 
 /// How long to wait after a failed write. Source: `status_manager.go`, `syncPeriod`.
 const SYNC_PERIOD: SimDuration = SimDuration::from_secs(10);
@@ -41,16 +41,20 @@ impl PodWorker {
     }
 
     /// Returns whether the status can wait for the first container.
-    fn defer_first_status(&mut self, scope: &mut Scope<'_, '_>) -> bool {
+    fn defer_first_status(&self, scope: &mut Scope<'_, '_>) -> bool {
         let deadline = self.seen_at + FAST_START_SILENCE;
         let is_starting = self.stage == Stage::Sync && self.slots.iter().all(|slot| slot.current.is_none());
         let can_wait = is_starting && self.termination.is_none() && scope.now() < deadline;
         if !can_wait {
-            self.refresh_at.take_if(|at| *at == deadline);
-        } else if self.refresh_at.is_none() {
-            self.refresh_after(deadline.since(scope.now()), scope);
+            scope.shared.silent.remove(&self.number);
+            return false;
         }
-        can_wait
+        // The Pods of a batch share one timer.
+        if scope.shared.silent.values().all(|other| *other != deadline) {
+            scope.ctx.timer(deadline.since(scope.now()), Timer::new(purpose::FIRST_STATUS, 0));
+        }
+        scope.shared.silent.insert(self.number, deadline);
+        true
     }
 
     /// Sends the status again if the node controller has marked the Pod as not ready while the node was unreachable. That leaves
