@@ -19,6 +19,13 @@ pub(super) struct Keyspace<V> {
     len: usize,
 }
 
+/// Where a key is or would be. Valid until the next change.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Position {
+    leaf: usize,
+    in_leaf: Result<usize, usize>,
+}
+
 impl<V> Keyspace<V> {
     pub(super) fn new() -> Self {
         Self { leaves: Vec::new(), len: 0 }
@@ -29,22 +36,31 @@ impl<V> Keyspace<V> {
     }
 
     pub(super) fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
-        self.leaves.get(self.leaf_index(key))?.get(key)
+        self.at(self.locate(key))
     }
 
-    /// Stores the entry that `make` derives from the previous one of `key`, and returns that.
+    pub(super) fn locate(&self, key: &str) -> Position {
+        let leaf = self.leaf_index(key);
+        Position { leaf, in_leaf: self.leaves.get(leaf).map_or(Err(0), |leaf| leaf.search(key)) }
+    }
+
+    pub(super) fn at(&self, position: Position) -> Option<&Arc<KeyValue<V>>> {
+        position.in_leaf.ok().map(|at| self.leaves[position.leaf].at(at))
+    }
+
+    /// Stores the entry that `make` derives from the previous one at `position`, and returns that.
     pub(super) fn insert_with(
         &mut self,
-        key: &str,
+        position: Position,
         make: impl FnOnce(Option<&KeyValue<V>>) -> Arc<KeyValue<V>>,
     ) -> Option<Arc<KeyValue<V>>> {
-        let number = self.leaf_index(key);
+        let number = position.leaf;
         let Some(leaf) = self.leaves.get_mut(number) else {
             self.leaves.push(Leaf::new(vec![make(None)]));
             self.len += 1;
             return None;
         };
-        let at = match leaf.search(key) {
+        let at = match position.in_leaf {
             Ok(at) => return Some(leaf.replace(at, make(Some(leaf.at(at))))),
             Err(at) => at,
         };
@@ -149,7 +165,7 @@ mod tests {
                 assert_eq!(keyspace.remove(&entry.key).is_some(), model.remove(&entry.key).is_some());
             } else {
                 assert_eq!(
-                    keyspace.insert_with(&entry.key, |_| entry.clone()).is_some(),
+                    keyspace.insert_with(keyspace.locate(&entry.key), |_| entry.clone()).is_some(),
                     model.insert(entry.key.clone(), entry).is_some()
                 );
             }

@@ -56,10 +56,6 @@ impl<V> Leaf<V> {
         self.entries.iter().map(|(_, entry)| entry)
     }
 
-    pub(super) fn get(&self, key: &str) -> Option<&Arc<KeyValue<V>>> {
-        self.search(key).ok().map(|at| &self.entries[at].1)
-    }
-
     /// As [`slice::binary_search`].
     pub(super) fn search(&self, key: &str) -> Result<usize, usize> {
         let Some(wanted) = self.abbreviate(key) else {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::alarm::Alarm;
 use super::history::Event;
 use super::key_value::{Key, KeyValue, Revision, Value};
+use super::keyspace::Position;
 use super::lease::LeaseId;
 use super::multi_version::Store;
 use super::txn::{Compare, Condition, Op, OpResponse, Txn, TxnResponse};
@@ -24,14 +25,19 @@ impl<V: Value> Store<V> {
         if txn.has_duplicate_key() {
             return Err(EtcdError::DuplicateKey);
         }
-        let succeeded = txn.compare.iter().all(|compare| self.holds(compare));
+        // Most transactions put the key that they compare, which is then searched once.
+        let mut compared = None;
+        let succeeded = txn.compare.iter().all(|compare| {
+            let (_, position) = compared.insert((&compare.key, self.keys.locate(&compare.key)));
+            holds(compare, self.keys.at(*position).map(Arc::as_ref))
+        });
         let ops = if succeeded { &txn.success } else { &txn.failure };
         let unknown = |op: &Op<V>| matches!(op, Op::Put { lease: Some(id), .. } if self.leases.get(*id).is_none());
         if ops.iter().any(unknown) {
             return Err(EtcdError::LeaseNotFound);
         }
         let first = events.len();
-        let responses = ops.iter().map(|op| self.execute(op, events)).collect();
+        let responses = ops.iter().map(|op| self.execute(op, compared.take(), events)).collect();
         self.commit_revision(&events[first..]);
         Ok(TxnResponse { revision: self.revision, succeeded, responses })
     }
@@ -87,20 +93,13 @@ impl<V: Value> Store<V> {
         self.alarms.clear();
     }
 
-    fn holds(&self, compare: &Compare) -> bool {
-        let entry = self.keys.get(&compare.key);
-        match compare.condition {
-            Condition::ModRevision(expected) => expected == entry.map_or(Revision::NONE, |entry| entry.mod_revision),
-            Condition::CreateRevision(expected) => {
-                expected == entry.map_or(Revision::NONE, |entry| entry.create_revision)
-            }
-            Condition::Version(expected) => expected == entry.map_or(0, |entry| entry.version),
-        }
-    }
-
-    fn execute(&mut self, op: &Op<V>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
+    fn execute(&mut self, op: &Op<V>, known: Option<(&Key, Position)>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
         match op {
-            Op::Put { key, value, lease } => self.put(key, value.clone(), *lease, events),
+            Op::Put { key, value, lease } => {
+                let known = known.filter(|(known, _)| Arc::ptr_eq(known, key));
+                let position = known.map_or_else(|| self.keys.locate(key), |(_, position)| position);
+                self.put((key, position), value.clone(), *lease, events)
+            }
             Op::Delete(range) => {
                 let keys: Vec<Key> = self.keys.range(range).map(|entry| entry.key.clone()).collect();
                 OpResponse::Delete(keys.iter().filter_map(|key| self.delete(key, events)).collect())
@@ -109,11 +108,17 @@ impl<V: Value> Store<V> {
         }
     }
 
-    fn put(&mut self, key: &Key, value: V, lease: Option<LeaseId>, events: &mut Vec<Event<V>>) -> OpResponse<V> {
+    fn put(
+        &mut self,
+        (key, position): (&Key, Position),
+        value: V,
+        lease: Option<LeaseId>,
+        events: &mut Vec<Event<V>>,
+    ) -> OpResponse<V> {
         let revision = self.revision.next();
         self.backend.write(key.len() as u64 + value.size());
         let mut written = None;
-        let previous = self.keys.insert_with(key, |previous| {
+        let previous = self.keys.insert_with(position, |previous| {
             // One copy of the key serves every version of it.
             let key = previous.map_or(key, |previous| &previous.key).clone();
             let (create_revision, version) = previous.map_or((revision, 1), |p| (p.create_revision, p.version + 1));
@@ -157,5 +162,13 @@ impl<V: Value> Store<V> {
         }
         self.compacted = revision;
         self.history.drop_before(revision);
+    }
+}
+
+fn holds<V>(compare: &Compare, entry: Option<&KeyValue<V>>) -> bool {
+    match compare.condition {
+        Condition::ModRevision(expected) => expected == entry.map_or(Revision::NONE, |entry| entry.mod_revision),
+        Condition::CreateRevision(expected) => expected == entry.map_or(Revision::NONE, |entry| entry.create_revision),
+        Condition::Version(expected) => expected == entry.map_or(0, |entry| entry.version),
     }
 }
