@@ -6,13 +6,15 @@
 //! **Invariants.** Nothing here depends on a clock, a thread, the environment or hash order. Signals due at the same instant
 //! are delivered in insertion order. Every value is `Clone + Send`, so a checkpoint is a clone.
 //!
-//! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`], [`vec_map`], [`fast_map`].
+//! Reading order: [`time`], [`agenda`], [`random`], [`trace`], [`journal`], [`history`], [`vec_map`], [`fast_map`],
+//! [`sequence_map`].
 
 pub mod agenda;
 pub mod fast_map;
 pub mod history;
 pub mod journal;
 pub mod random;
+pub mod sequence_map;
 pub mod time;
 pub mod trace;
 pub mod vec_map;
@@ -22,6 +24,7 @@ pub use fast_map::{FastMap, FastSet};
 pub use history::{Divergence, History};
 pub use journal::Journal;
 pub use random::{Seed, Stream};
+pub use sequence_map::SequenceMap;
 pub use time::{SimDuration, SimTime};
 pub use trace::{Cause, CauseId, Trace};
 pub use vec_map::VecMap;

@@ -70,7 +70,7 @@ impl ApiServer {
         if self.collections.is_empty() {
             return;
         }
-        let is_pending = |id: CollectionId| self.pending.values().any(|one| one.collection == Some(id));
+        let is_pending = |id: CollectionId| self.pending.iter().any(|(_, one)| one.collection == Some(id));
         let (open, done): (Vec<_>, Vec<_>) =
             std::mem::take(&mut self.collections).into_iter().partition(|one| is_pending(one.id));
         self.collections = open;

@@ -15,10 +15,10 @@ mod timers;
 mod webhooks;
 mod write;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use podlab_engine::{SimTime, Stream};
+use podlab_engine::{SequenceMap, SimTime, Stream};
 use podlab_etcd::{AdminResponse, EtcdError, Event, RequestId, Revision};
 use podlab_model::feature_gates::FeatureGates;
 
@@ -58,7 +58,8 @@ pub struct ApiServer {
     ready: bool,
     /// The last revision sent to watches. A restarted etcd member replays its log, so revisions can repeat.
     applied: Revision,
-    pending: BTreeMap<RequestId, Box<Pending>>,
+    /// By [`RequestId`].
+    pending: SequenceMap<Box<Pending>>,
     /// The pending requests in `Stage::AwaitRevision`.
     awaiting_revision: BTreeSet<RequestId>,
     next_request: u64,
@@ -68,6 +69,8 @@ pub struct ApiServer {
     watches: Watches,
     evaluated_objects: u64,
     timers: BTreeSet<(SimTime, Timer)>,
+    /// The next [`Timer::Bookmarks`]. Later deadlines of requests get their timers then: few requests last so long.
+    next_tick: SimTime,
     event_lease: Option<EventLease>,
     /// The store's revision at the compactor's last tick.
     next_compaction_revision: Option<Revision>,
@@ -92,7 +95,7 @@ impl ApiServer {
             running: false,
             ready: false,
             applied: Revision::NONE,
-            pending: BTreeMap::new(),
+            pending: SequenceMap::default(),
             awaiting_revision: BTreeSet::new(),
             next_request: 0,
             collections: Vec::new(),
@@ -100,6 +103,7 @@ impl ApiServer {
             watches: Watches::default(),
             evaluated_objects: 0,
             timers: BTreeSet::new(),
+            next_tick: SimTime::ZERO,
             event_lease: None,
             next_compaction_revision: None,
             admission_cache: AdmissionCache::default(),

@@ -45,7 +45,7 @@ pub(super) struct Pending {
     pub(super) collection: Option<CollectionId>,
     /// What waits for conversion webhooks, unless it is a write attempt.
     pub(super) unconverted: Option<Box<Unconverted>>,
-    deadline: SimTime,
+    pub(super) deadline: SimTime,
 }
 
 /// What a request waits for.
@@ -115,13 +115,13 @@ impl ApiServer {
     pub(super) fn suspend(&mut self, pending: Box<Pending>) -> RequestId {
         self.next_request += 1;
         let id = RequestId(self.next_request);
-        if pending.deadline != SimTime::MAX {
+        if pending.deadline < self.next_tick {
             self.timers.insert((pending.deadline, Timer::RequestTimeout(id)));
         }
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.insert(id);
         }
-        self.pending.insert(id, pending);
+        self.pending.push(id.0, pending);
         id
     }
 
@@ -131,8 +131,10 @@ impl ApiServer {
     }
 
     pub(super) fn take_pending(&mut self, id: RequestId) -> Option<Box<Pending>> {
-        let pending = self.pending.remove(&id)?;
-        self.timers.remove(&(pending.deadline, Timer::RequestTimeout(id)));
+        let pending = self.pending.remove(id.0)?;
+        if pending.deadline < self.next_tick {
+            self.timers.remove(&(pending.deadline, Timer::RequestTimeout(id)));
+        }
         if matches!(pending.stage, Stage::AwaitRevision(_)) {
             self.awaiting_revision.remove(&id);
         }
@@ -140,7 +142,8 @@ impl ApiServer {
     }
 
     pub(super) fn take_pending_where(&mut self, predicate: impl Fn(&Stage) -> bool) -> VecDeque<Box<Pending>> {
-        let ids: Vec<_> = self.pending.iter().filter(|(_, one)| predicate(&one.stage)).map(|(id, _)| *id).collect();
+        let ids: Vec<_> =
+            self.pending.iter().filter(|(_, one)| predicate(&one.stage)).map(|(id, _)| RequestId(id)).collect();
         ids.into_iter().filter_map(|id| self.take_pending(id)).collect()
     }
 

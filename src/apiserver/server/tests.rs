@@ -168,3 +168,22 @@ fn without_a_quorum_only_the_cache_answers() {
     assert_eq!((rejected.code, rejected.message.as_str()), (500, "etcdserver: request timed out"));
     assert_eq!(now, SimTime::from_secs(8));
 }
+
+#[test]
+fn a_request_that_etcd_never_answers_times_out_after_a_minute() {
+    let cluster = Standalone::new(SimTime::ZERO);
+    // Before, at and after the first tick of the server.
+    for sent_at in [0, 1, 60, 61].map(SimTime::from_secs) {
+        let mut cluster = cluster.clone();
+        cluster.advance(sent_at);
+        let (mut server, mut trace, mut effects) = (cluster.server().clone(), Trace::default(), Vec::new());
+        let mut ctx = Ctx { now: sent_at, store: cluster.store(), trace: &mut trace, effects: &mut effects };
+        server.handle(inbound(pod("web")), &mut ctx);
+        while server.pending_count() > 0 && ctx.now < SimTime::from_secs(200) {
+            ctx.now = server.next_wake().unwrap();
+            server.wake(&mut ctx);
+        }
+        assert_eq!(ctx.now.since(sent_at).as_micros(), 60_000_000);
+        assert!(matches!(effects.last(), Some(Effect::Respond { outcome: Err(status), .. }) if status.code == 504));
+    }
+}

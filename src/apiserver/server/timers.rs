@@ -46,7 +46,7 @@ impl ApiServer {
                 Timer::Bookmarks => {
                     self.watches.expire(ctx.now, ctx.effects);
                     self.watches.send_bookmarks(ctx.store.revision(), ctx.effects);
-                    self.timers.insert((ctx.now + BOOKMARK_PERIOD, Timer::Bookmarks));
+                    self.schedule_tick(ctx.now);
                 }
                 Timer::WatchTimeout => self.watches.expire(ctx.now, ctx.effects),
                 Timer::Compaction => self.compact(ctx),
@@ -65,9 +65,16 @@ impl ApiServer {
     }
 
     pub(super) fn start_timers(&mut self, ctx: &mut Ctx<'_>) {
-        self.timers.insert((ctx.now + BOOKMARK_PERIOD, Timer::Bookmarks));
+        self.schedule_tick(ctx.now);
         self.timers.insert((ctx.now + COMPACTION_PERIOD, Timer::Compaction));
         self.fill_cache(ctx);
+    }
+
+    fn schedule_tick(&mut self, now: SimTime) {
+        self.next_tick = now + BOOKMARK_PERIOD;
+        self.timers.insert((self.next_tick, Timer::Bookmarks));
+        let due = self.pending.iter().filter(|(_, pending)| pending.deadline < self.next_tick);
+        self.timers.extend(due.map(|(id, pending)| (pending.deadline, Timer::RequestTimeout(RequestId(id)))));
     }
 
     /// Retries a linearizable read until one succeeds, which makes the server ready.

@@ -80,7 +80,7 @@ impl ApiServer {
         ctx: &mut Ctx<'_>,
         make_result: impl FnOnce(&Call) -> Result<serde_json::Value, String>,
     ) {
-        let Some(pending) = self.pending.get_mut(&id) else { return };
+        let Some(pending) = self.pending.get_mut(id.0) else { return };
         let Stage::Webhooks { in_flight, is_live } = &mut pending.stage else { return };
         let Some(index) = in_flight.iter().position(|(one, _)| *one == number) else { return };
         let (_, call) = in_flight.remove(index);

@@ -1,11 +1,9 @@
 //! Pending client requests, their timeouts and read retries.
 
-use std::collections::BTreeMap;
-
 use crate::effect::{Effect, RequestId};
 use crate::error::EtcdError;
 use crate::store::{LeaseId, Value};
-use podlab_engine::{SimDuration, SimTime};
+use podlab_engine::{SequenceMap, SimDuration, SimTime};
 
 /// The part of the request timeout that is added to two election timeouts. Source: `server/config/config.go`, `ReqTimeout`.
 const DISK_AND_NETWORK: SimDuration = SimDuration::from_secs(5);
@@ -36,7 +34,7 @@ pub(super) enum Kind {
 /// Pending requests by sequence number. Numbers increase and are never reused, even after a crash.
 #[derive(Clone, Debug)]
 pub(super) struct Requests {
-    pending: BTreeMap<u64, Pending>,
+    pending: SequenceMap<Pending>,
     next: u64,
     reads: usize,
     read_retry_due: SimTime,
@@ -44,7 +42,7 @@ pub(super) struct Requests {
 
 impl Requests {
     pub(super) fn new() -> Self {
-        Self { pending: BTreeMap::new(), next: 0, reads: 0, read_retry_due: SimTime::MAX }
+        Self { pending: SequenceMap::default(), next: 0, reads: 0, read_retry_due: SimTime::MAX }
     }
 
     pub(super) fn next_number(&mut self) -> u64 {
@@ -61,30 +59,29 @@ impl Requests {
             }
             self.reads += 1;
         }
-        self.pending.insert(number, Pending { request, started: now, kind });
+        self.pending.push(number, Pending { request, started: now, kind });
         number
     }
 
     /// `None` if the request has already completed.
     pub(super) fn take(&mut self, number: u64) -> Option<Pending> {
-        let pending = self.pending.remove(&number)?;
+        let pending = self.pending.remove(number)?;
         self.reads -= usize::from(pending.kind == Kind::Read);
         Some(pending)
     }
 
     /// Takes out a request that began `timeout` ago or earlier.
     pub(super) fn take_expired(&mut self, now: SimTime, timeout: SimDuration) -> Option<(u64, Pending)> {
-        let (number, pending) = self.pending.first_key_value()?;
+        let (number, pending) = self.pending.first()?;
         if pending.started + timeout > now {
             return None;
         }
-        let number = *number;
         Some((number, self.take(number)?))
     }
 
     /// Oldest first.
     pub(super) fn iter(&self) -> impl Iterator<Item = (u64, Kind)> {
-        self.pending.iter().map(|(number, pending)| (*number, pending.kind))
+        self.pending.iter().map(|(number, pending)| (number, pending.kind))
     }
 
     /// Whether pending reads are due for a retry; if so, restarts the retry timer.
@@ -98,7 +95,7 @@ impl Requests {
 
     /// The next timeout or read retry.
     pub(super) fn next_due(&self, timeout: SimDuration) -> Option<SimTime> {
-        let expiry = self.pending.first_key_value().map(|(_, pending)| pending.started + timeout)?;
+        let expiry = self.pending.first().map(|(_, pending)| pending.started + timeout)?;
         Some(if self.reads > 0 { expiry.min(self.read_retry_due) } else { expiry })
     }
 
