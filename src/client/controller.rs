@@ -100,7 +100,7 @@ impl Clone for Box<dyn Controller> {
 }
 
 /// Collects the keys that a change makes necessary to reconcile.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Enqueue {
     pub now: SimTime,
     pub cause: CauseId,
@@ -108,7 +108,6 @@ pub struct Enqueue {
 }
 
 impl Enqueue {
-    #[inline]
     pub(super) fn new(now: SimTime, cause: CauseId) -> Self {
         Self { now, cause, keys: Vec::new() }
     }

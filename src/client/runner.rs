@@ -24,6 +24,8 @@ pub struct Runner {
     number: u64,
     controller: Box<dyn Controller>,
     queue: WorkQueue,
+    /// Empty between calls. A dozen controllers see each change of a Pod.
+    collected: Enqueue,
     recorder: Recorder,
     running: BTreeMap<ObjectKey, Running>,
     calls: BTreeMap<CallId, Box<(ObjectKey, Call)>>,
@@ -59,6 +61,7 @@ impl Runner {
             number,
             controller,
             queue,
+            collected: Enqueue::new(SimTime::ZERO, CauseId::NONE),
             recorder,
             running: BTreeMap::new(),
             calls: BTreeMap::new(),
@@ -129,11 +132,11 @@ impl Runner {
     /// Like `on_delta`, for a kind that the controller is known to watch. Returns whether a key was added.
     #[inline]
     pub fn on_watched_delta(&mut self, delta: &Delta, caches: &Caches, now: SimTime) -> bool {
-        let mut enqueue = Enqueue::new(now, delta.cause);
-        self.controller.on_change(delta, caches, &mut enqueue);
-        let has_keys = !enqueue.keys.is_empty();
+        (self.collected.now, self.collected.cause) = (now, delta.cause);
+        self.controller.on_change(delta, caches, &mut self.collected);
+        let has_keys = !self.collected.keys.is_empty();
         if has_keys {
-            self.enqueue(enqueue);
+            self.enqueue_collected();
         }
         has_keys
     }
@@ -150,9 +153,9 @@ impl Runner {
             self.wake_at.take_if(|at| *at <= ctx.now);
             return;
         }
-        let mut enqueue = Enqueue::new(ctx.now, CauseId::NONE);
-        self.controller.on_tick(caches, &mut enqueue, ctx);
-        self.enqueue(enqueue);
+        (self.collected.now, self.collected.cause) = (ctx.now, CauseId::NONE);
+        self.controller.on_tick(caches, &mut self.collected, ctx);
+        self.enqueue_collected();
         self.start(ctx);
     }
 
@@ -200,8 +203,9 @@ impl Runner {
         Timer::new(Timer::QUEUE, self.number << 1 | 1)
     }
 
-    fn enqueue(&mut self, enqueue: Enqueue) {
-        for (key, delay) in enqueue.keys {
+    fn enqueue_collected(&mut self) {
+        let enqueue = &mut self.collected;
+        for (key, delay) in enqueue.keys.drain(..) {
             if delay == SimDuration::ZERO {
                 self.queue.add(key, enqueue.cause);
             } else {
