@@ -29,7 +29,8 @@ const MANAGED_ATTACH: &str = "volumes.kubernetes.io/controller-managed-attach-de
 pub struct NodeStatusReporter {
     is_registered: bool,
     is_request_pending: bool,
-    reported: Option<Arc<NodeStatus>>,
+    /// What was sent last; only its status counts.
+    reported: Option<Arc<Node>>,
     /// Report the status even if nothing has changed.
     must_report: bool,
     /// The number of images at the last check.
@@ -76,7 +77,7 @@ impl NodeStatusReporter {
         }
         let node = self.initial_node(scope);
         if self.preset.is_some() {
-            self.reported = node.status.clone().map(Arc::new);
+            self.reported = Some(Arc::new(Node { status: node.status.clone(), ..Node::default() }));
         }
         let request = scope.ctx.request_with(Verb::Create, node);
         self.send(request, scope);
@@ -151,26 +152,27 @@ impl NodeStatusReporter {
         if self.is_request_pending || !self.is_registered {
             return;
         }
-        let before = self.reported.clone();
-        if !self.must_report && before.as_ref().is_some_and(|before| self.is_current(before, scope)) {
+        let before = self.reported_status();
+        if !self.must_report && before.is_some_and(|before| self.is_current(before, scope)) {
             return;
         }
         let status = self.status(scope);
-        self.must_report = false;
         Self::record_reboot(&status, scope);
-        self.record_condition_changes(before.as_deref(), &status, scope);
+        self.record_condition_changes(before, &status, scope);
+        self.must_report = false;
         // The patch carries the status and the uid.
         let mut node = Node::default();
         node.metadata.name = Some(scope.node_name().to_string());
         node.metadata.uid = scope.node().and_then(|known| known.metadata.uid.clone());
         let attached = scope.node().and_then(|known| known.status.as_ref()?.volumes_attached.clone());
-        let mut reported_status = status.clone();
-        reported_status.volumes_attached = attached;
-        node.status = Some(reported_status);
-        let object = Object::from(node);
+        node.status = Some(NodeStatus { volumes_attached: attached, ..status });
+        let object = Object::from(Arc::clone(self.reported.insert(Arc::new(node))));
         let request = scope.ctx.request(Verb::Patch, Kind::Node, "").named(object.name()).part(Subresource::Status);
-        self.reported = Some(Arc::new(status));
         self.send(request.body(Body::StatusOf(object)), scope);
+    }
+
+    fn reported_status(&self) -> Option<&NodeStatus> {
+        self.reported.as_ref()?.status.as_ref()
     }
 
     /// Whether only the heartbeats would differ. The fields that are not compared stay as long as the kubelet runs.
@@ -296,7 +298,7 @@ impl NodeStatusReporter {
     fn transition_time(&self, observed: &ObservedCondition, scope: &Scope<'_, '_>) -> Time {
         // The node controller may have changed the condition, so the API takes precedence.
         let known = scope.node().and_then(|node| node.status.as_ref()).and_then(|status| status.conditions.as_ref());
-        let reported_status = self.reported.as_ref().and_then(|status| status.conditions.as_ref());
+        let reported_status = self.reported_status().and_then(|status| status.conditions.as_ref());
         let is_same = |before: &&NodeCondition| before.type_ == observed.type_ && before.status == observed.status;
         let before = known.or(reported_status).and_then(|all| all.iter().find(is_same));
         // The informer lags one report behind: with its time, two reports would undo each other for ever.
@@ -312,6 +314,10 @@ impl NodeStatusReporter {
             return;
         };
         set_pod_range(node, scope.shared);
+        if self.reported.is_some() && self.reported_status() == node.status.as_ref() {
+            // The copy takes 6 KB.
+            self.reported = Some(Arc::clone(node));
+        }
         let ready = node.status.as_ref().and_then(|status| status.conditions.as_ref());
         let ready = ready.and_then(|all| all.iter().find(|condition| condition.type_ == "Ready"));
         if ready.is_some_and(|ready| ready.status == "Unknown") {
