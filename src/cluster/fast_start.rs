@@ -1,7 +1,7 @@
 //! A fast start reaches a settled cluster without simulating the way there in detail.
 //!
 //! All components run, so any workload ends as it would otherwise. They leave out what only shows in passing: Normal Events,
-//! the trace, the states of a Node before it has its addresses, the statuses of a Pod before its first container, and the time
+//! the trace, the states of a Node before it is ready, the statuses of a Pod before its first container, and the time
 //! that scheduling, pulls and starts take. They ask [`Ctx::is_fast_start`](podlab_client::Ctx::is_fast_start).
 
 use std::collections::BTreeMap;
@@ -47,7 +47,7 @@ impl Cluster {
         result
     }
 
-    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves three of the five writes of its Node.
+    /// Gives each kubelet what the IPAM and TTL controllers would write, which saves three writes of its Node.
     fn preset_nodes(&mut self) {
         let options = manager_options(&self.spec);
         let mut ranges = CidrSet::new(options.cluster_cidr, options.node_mask);
@@ -62,6 +62,7 @@ impl Cluster {
     fn set_fast_start(&mut self, is_on: bool) {
         self.fast_start.is_on = is_on;
         self.actors.iter_mut().for_each(|actor| actor.effects.set_fast_start(is_on));
+        self.control_plane.nodes.iter_mut().for_each(|node| node.server.set_fast_start(is_on));
     }
 
     /// Delivers watch events after `delay`, or with the batch that they belong to.

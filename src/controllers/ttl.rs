@@ -54,7 +54,8 @@ impl Controller for TtlController {
     fn reconcile(&mut self, key: &ObjectKey, caches: &Caches, _: &mut Recorder, ctx: &mut Ctx<'_>) -> Plan {
         let Some(node) = caches.get::<Node>("", &key.name) else { return Plan::none() };
         let seconds = self.seconds();
-        if node.metadata.annotation(ANNOTATION) == Some(seconds.as_str()) {
+        // In a fast start a Node comes with the value for the whole cluster, of which this controller may know only a part.
+        if node.metadata.annotation(ANNOTATION).is_some_and(|value| value == seconds || ctx.is_fast_start()) {
             return Plan::none();
         }
         let patch = json!({"metadata": {"annotations": {ANNOTATION: seconds}}});

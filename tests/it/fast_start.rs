@@ -87,11 +87,11 @@ fn the_nodes_of_a_fast_start_have_the_ranges_and_annotations_of_an_ordinary_one(
 }
 
 #[test]
-fn a_node_of_a_fast_start_is_written_only_to_register_it_and_to_remove_its_taint() {
-    let cluster = settled(&bench::scenario(30, 1, 0).unwrap(), true);
+fn a_node_of_a_fast_start_is_written_only_to_register_it() {
+    let cluster = settled(&bench::scenario(120, 1, 0).unwrap(), true);
     let nodes = podlab::etcd::KeyRange::prefix("/registry/minions/");
     let versions: Vec<_> = cluster.store().unwrap().iter(&nodes).map(|entry| entry.version).collect();
-    assert_eq!(versions, [2; 30]);
+    assert_eq!(versions, [1; 120]);
 }
 
 #[test]

@@ -32,6 +32,7 @@ use std::sync::Arc;
 
 use podlab_engine::Stream;
 use podlab_etcd::Store;
+use podlab_model::node::NodeExt;
 use podlab_model::{Kind, Meta, Object, Resource};
 
 use super::authorization::Authorizer;
@@ -56,6 +57,7 @@ pub(super) struct AdmissionCtx<'a> {
     pub(super) warnings: &'a mut Vec<Arc<str>>,
     /// Whether any admission webhook or policy exists.
     pub(super) has_dynamic_admission: bool,
+    pub(super) is_fast_start: bool,
     /// For the `authorizer` variable of CEL policies.
     pub(super) authorizer: &'a Authorizer,
     /// The webhook calls made so far for this request.
@@ -111,6 +113,7 @@ fn mutate_built_in(object: &mut Object, old: Option<&Object>, ctx: &mut Admissio
             default_toleration_seconds::admit(Arc::make_mut(pod));
         }
         (Object::Ingress(ingress), None) => default_ingress_class::admit(Arc::make_mut(ingress), ctx),
+        (Object::Node(node), None) if ctx.is_fast_start && node.is_ready() => {}
         (Object::Node(node), None) => taint_nodes_by_condition::admit(Arc::make_mut(node)),
         (Object::PersistentVolumeClaim(claim), None) => {
             let claim = Arc::make_mut(claim);

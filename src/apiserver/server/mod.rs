@@ -78,6 +78,7 @@ pub struct ApiServer {
     interner: PodInterner,
     pack_queue: PackQueue,
     gates: FeatureGates,
+    is_fast_start: bool,
     /// Whether any admission webhook or policy exists; `None` after invalidation.
     dynamic_admission_cache: Option<bool>,
 }
@@ -110,6 +111,7 @@ impl ApiServer {
             interner: PodInterner::default(),
             pack_queue: PackQueue::default(),
             gates: FeatureGates::default(),
+            is_fast_start: false,
             dynamic_admission_cache: None,
         }
     }
@@ -127,6 +129,11 @@ impl ApiServer {
     #[must_use]
     pub fn flow_control(&self) -> &FlowControl {
         &self.flow_control
+    }
+
+    /// In a fast start a Node that registers as Ready gets no taint, which its controller would remove at once.
+    pub fn set_fast_start(&mut self, is_on: bool) {
+        self.is_fast_start = is_on;
     }
 
     /// `--feature-gates`.

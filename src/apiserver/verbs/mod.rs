@@ -57,6 +57,7 @@ pub(super) struct WriteCtx<'a> {
     pub(super) lease: Option<LeaseId>,
     pub(super) interner: &'a mut PodInterner,
     pub(super) gates: FeatureGates,
+    pub(super) is_fast_start: bool,
     pub(super) authorizer: &'a Authorizer,
     /// Whether any admission webhook or policy exists.
     pub(super) has_dynamic_admission: bool,
@@ -120,6 +121,7 @@ impl WriteCtx<'_> {
             random: self.random,
             warnings: self.warnings,
             has_dynamic_admission: self.has_dynamic_admission,
+            is_fast_start: self.is_fast_start,
             authorizer: self.authorizer,
             calls: self.calls,
             cache: self.admission_cache.as_deref_mut(),
