@@ -38,7 +38,9 @@ impl Orphans {
         caches: &'a Caches,
     ) -> impl Iterator<Item = &'a Arc<R>> {
         let names = self.0.get(namespace).into_iter().flatten();
-        names.filter_map(move |name| caches.get::<R>(namespace, name)).filter(|one| one.meta().controller().is_none())
+        names
+            .filter_map(move |name| caches.get::<R>(namespace, name))
+            .filter(|one| one.common_meta().controller().is_none())
     }
 }
 
@@ -66,8 +68,8 @@ pub fn claim_objects<'a, R: Resource>(
     orphans: impl Iterator<Item = &'a Arc<R>>,
 ) -> ClaimedObjects<R> {
     let mut claim = ClaimedObjects::default();
-    for object in owned.filter(|object| object.meta().namespace() == owner.namespace()) {
-        if selector.matches(object.meta().label_map()) {
+    for object in owned.filter(|object| object.common_meta().namespace() == owner.namespace()) {
+        if selector.matches(object.common_meta().label_map()) {
             claim.claimed.push(Arc::clone(object));
         } else if !owner.is_terminating() {
             claim.release.push(Arc::clone(object));
@@ -77,7 +79,7 @@ pub fn claim_objects<'a, R: Resource>(
         return claim;
     }
     for object in orphans {
-        let meta = object.meta();
+        let meta = object.common_meta();
         if !meta.is_terminating() && selector.matches(meta.label_map()) {
             claim.claimed.push(Arc::clone(object));
             claim.adopt.push(Arc::clone(object));

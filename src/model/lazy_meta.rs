@@ -9,7 +9,7 @@ use std::sync::{Arc, OnceLock};
 use podlab_engine::SimTime;
 
 use crate::meta::Meta;
-use crate::metav1::ObjectMeta;
+use crate::metav1::{ObjectMeta, Time};
 use crate::time;
 
 /// Dereferences to the API's [`ObjectMeta`]. A change through that gives up the compact form.
@@ -50,11 +50,15 @@ impl CompactMeta {
         ObjectMeta {
             name: self.name.as_deref().map(str::to_owned),
             uid: self.uid.as_deref().map(str::to_owned),
-            creation_timestamp: self.created.map(|_| time::time(self.created_at())),
+            creation_timestamp: self.creation_time(),
             resource_version: self.resource_version().map(Cow::into_owned),
             ..ObjectMeta::clone(&self.common)
         }
     }
+}
+
+fn time_of(created: NonZeroU64) -> Time {
+    time::time(SimTime::from_secs(created.get() - 1))
 }
 
 impl LazyMeta {
@@ -66,7 +70,7 @@ impl LazyMeta {
         }
         let created = self.creation_timestamp.as_ref().and_then(|_| NonZeroU64::new(self.created_at().as_secs() + 1));
         let revision = NonZeroU64::new(self.revision());
-        if created.map(|_| time::time(self.created_at())) != self.creation_timestamp
+        if created.map(time_of) != self.creation_timestamp
             || revision.map(|revision| revision.to_string()) != self.resource_version
         {
             return;
@@ -134,8 +138,8 @@ impl Meta for CompactMeta {
         self.uid.clone().unwrap_or_default()
     }
 
-    fn created_at(&self) -> SimTime {
-        SimTime::from_secs(self.created.map_or(0, |created| created.get() - 1))
+    fn creation_time(&self) -> Option<Time> {
+        self.created.map(time_of)
     }
 
     fn resource_version(&self) -> Option<Cow<'_, str>> {

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, OwnerReference, Time};
 
 use super::kind::Kind;
 use super::time;
@@ -29,12 +29,16 @@ pub trait Meta {
     /// The UID, without a copy if that is possible.
     fn shared_uid(&self) -> Arc<str>;
 
-    fn created_at(&self) -> SimTime;
+    fn creation_time(&self) -> Option<Time>;
 
     fn resource_version(&self) -> Option<Cow<'_, str>>;
 
     /// `resourceVersion` as a number; 0 if the object was never stored.
     fn revision(&self) -> u64;
+
+    fn created_at(&self) -> SimTime {
+        self.creation_time().map_or(SimTime::ZERO, |at| time::sim_time(at.0))
+    }
 
     /// Empty for cluster-scoped objects.
     #[inline]
@@ -124,8 +128,8 @@ impl Meta for ObjectMeta {
         self.uid().into()
     }
 
-    fn created_at(&self) -> SimTime {
-        self.creation_timestamp.as_ref().map_or(SimTime::ZERO, |at| time::sim_time(at.0))
+    fn creation_time(&self) -> Option<Time> {
+        self.creation_timestamp.clone()
     }
 
     fn resource_version(&self) -> Option<Cow<'_, str>> {
@@ -146,7 +150,7 @@ macro_rules! delegate_meta {
             uid -> &str,
             shared_name -> std::sync::Arc<str>,
             shared_uid -> std::sync::Arc<str>,
-            created_at -> podlab_engine::SimTime,
+            creation_time -> Option<$crate::metav1::Time>,
             resource_version -> Option<std::borrow::Cow<'_, str>>,
             revision -> u64
         );

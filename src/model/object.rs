@@ -23,6 +23,11 @@ pub trait Resource: Clone + Send + Sync + Sized + 'static {
         Self::KIND
     }
     fn meta(&self) -> &ObjectMeta;
+    /// See [`Meta::common`].
+    fn common_meta(&self) -> &ObjectMeta {
+        self.meta()
+    }
+
     fn meta_mut(&mut self) -> &mut ObjectMeta;
     /// Downcasts `object`; `None` if it has another kind.
     fn of(object: &Object) -> Option<&Arc<Self>>;
@@ -114,6 +119,8 @@ macro_rules! objects {
         $(impl Resource for $type {
             const KIND: Kind = Kind::$kind;
             fn meta(&self) -> &ObjectMeta { &self.metadata }
+            fn common_meta(&self) -> &ObjectMeta { self.metadata.common() }
+
             fn meta_mut(&mut self) -> &mut ObjectMeta { &mut self.metadata }
             #[inline]
             fn of(object: &Object) -> Option<&Arc<Self>> {

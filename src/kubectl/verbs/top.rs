@@ -165,7 +165,7 @@ fn report_no_metrics(session: &mut Session<'_>, flags: &Flags) -> Result<(), Fai
     let (labels, fields) = (flags.text_or_empty("selector"), flags.text_or_empty("field-selector"));
     let found = session.list(Kind::Pod, &namespace, labels, fields)?.items;
     for pod in &found {
-        let created = pod.meta().creation_timestamp.as_ref();
+        let created = podlab_model::Meta::creation_time(pod);
         let age = created.map(|at| session.now().since(time::sim_time(at.0))).unwrap_or_default();
         if age > CREATION_DELAY {
             let name = format!("{}/{}", pod.namespace(), pod.name());

@@ -187,12 +187,12 @@ pub fn cells(object: &Object, now: SimTime) -> Vec<String> {
 }
 
 /// The AGE cell.
-fn age(meta: &podlab_model::metav1::ObjectMeta, now: SimTime) -> String {
-    date::since(meta.creation_timestamp.as_ref(), now)
+fn age(meta: &impl Meta, now: SimTime) -> String {
+    date::since(meta.creation_time().as_ref(), now)
 }
 
 /// The NAME cell.
-fn name(meta: &podlab_model::metav1::ObjectMeta) -> String {
+fn name(meta: &impl Meta) -> String {
     meta.name().to_owned()
 }
 
