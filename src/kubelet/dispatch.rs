@@ -49,6 +49,9 @@ impl Kubelet {
                     ctx.cause = cause;
                     self.with_worker(number, host, ctx, |worker, scope| worker.sync(scope));
                 }
+                if ctx.is_fast_start() {
+                    self.node_status.report_image_changes(&mut scope(&mut self.shared, host, ctx));
+                }
             }
             purpose::FIRST_STATUS => self.publish_silent(host, ctx),
             purpose::PROBE => {

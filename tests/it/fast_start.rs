@@ -95,6 +95,13 @@ fn a_node_of_a_fast_start_is_written_only_to_register_it() {
 }
 
 #[test]
+fn a_node_of_a_fast_start_has_reported_its_images() {
+    let mut cluster = settled(&bench::scenario(8, 1, 8).unwrap(), true);
+    let images = kubectl(&mut cluster, "get nodes -o 'jsonpath={.items[*].status.images[*].names[*]}'");
+    assert_eq!(images.matches("registry.k8s.io/pause:3.10").count(), 8, "{images}");
+}
+
+#[test]
 fn a_fast_start_keeps_warnings_and_ends_when_the_learner_arrives() {
     // The node has room for forty.
     let mut cluster = settled(&bench::scenario(1, 1, 41).unwrap(), true);
