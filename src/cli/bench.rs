@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use podlab_engine::SimDuration;
 use podlab_model::Pod;
-use podlab_session::bench::{Bench, scenario};
+use podlab_session::bench::{Bench, PODS_PER_NODE, scenario};
 use podlab_tui::app::App;
 use podlab_tui::theme::{Colours, Glyphs, Theme};
 
@@ -18,6 +18,8 @@ use super::args::{self, Format};
 use super::failure::Failure;
 use super::play;
 
+/// What the 5,000 nodes of the largest cluster hold.
+const PODS_MAX: u32 = 5_000 * PODS_PER_NODE;
 const SCREEN: Rect = Rect::new(0, 0, 120, 36);
 /// The time of a frame is the mean of so many, with this much simulated time between them.
 const FRAMES: u32 = 30;
@@ -42,6 +44,10 @@ struct Measurement {
 /// # Errors
 /// When no such cluster can be built, or the Pods never all run.
 pub fn bench(args: &args::Bench, out: &mut dyn Write) -> Result<u8, Failure> {
+    if args.pods > PODS_MAX {
+        let message = format!("--pods: {} Pods fit no cluster; ask for at most {PODS_MAX}", args.pods);
+        return Err(Failure::input(message));
+    }
     // The smallest first, since the peak of a process never falls.
     let divisors: &[u32] = if args.growth { &[4, 2, 1] } else { &[1] };
     let mut smaller = None;
@@ -82,6 +88,11 @@ fn measure_cluster(nodes: u32, control_planes: u32, pods: u32) -> Result<Measure
     let start = now();
     let mut bench = Bench::new(nodes, control_planes).map_err(Failure::input)?;
     let booted = start.elapsed().as_secs_f64();
+    let needed = pods.div_ceil(PODS_PER_NODE);
+    if needed > nodes {
+        let message = format!("{pods} Pods cannot all run: a node holds {PODS_PER_NODE}; use --nodes {needed} or more");
+        return Err(Failure::NotMet(message));
+    }
     let steps = bench.cluster().steps();
     let start = now();
     bench.apply(pods);

@@ -11,6 +11,9 @@ use podlab_model::apps::ReplicaSet;
 use podlab_scenario::Scenario;
 use podlab_scenario::load::{LoadError, load};
 
+/// 4 CPU, and 100m for each.
+pub const PODS_PER_NODE: u32 = 40;
+
 const REPLICAS_MAX: u32 = 1_000;
 /// By then every node is Ready.
 const BOOT: SimDuration = SimDuration::from_secs(30);

@@ -57,3 +57,20 @@ fn bench_measures_the_app_at_three_sizes() {
     assert_eq!(sizes.iter().map(|size| size["running"].clone()).collect::<Vec<_>>(), [2, 4, 8]);
     assert!(sizes[2]["growth"]["openSeconds"].is_number());
 }
+
+#[test]
+fn bench_refuses_pods_that_cannot_fit() {
+    let bench = |flags: &str| {
+        let (mut out, mut errors) = (Vec::new(), Vec::new());
+        let line = format!("podlab bench {flags}");
+        let code = podlab::cli::main(line.split(' ').map(std::ffi::OsString::from), &mut out, &mut errors);
+        (code, String::from_utf8(errors).unwrap())
+    };
+    assert_eq!(bench("--nodes 1 --pods 40"), (0, String::new()));
+    let (code, errors) = bench("--nodes 1 --pods 41");
+    assert!(code == 1 && errors.contains("a node holds 40; use --nodes 2 or more"), "{code}: {errors}");
+    for flags in ["--pods 99999999", "--app --pods 200001"] {
+        let (code, errors) = bench(flags);
+        assert!(code == 2 && errors.contains("ask for at most 200000"), "{code}: {errors}");
+    }
+}
