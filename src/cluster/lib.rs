@@ -25,6 +25,7 @@ pub mod input;
 pub mod kubectl;
 mod monitoring;
 mod networking;
+mod node_pool;
 mod nodes;
 mod pki;
 pub mod signal;

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use podlab_apiserver::{DEFAULT_MODES, Mode};
 use podlab_engine::SimTime;
-use podlab_kubelet::KubeletConfiguration;
 use podlab_model::feature_gates::FeatureGates;
 use podlab_model::quantity::Quantity;
 use podlab_model::time;
@@ -19,6 +18,7 @@ use podlab_storage::DiskSpec;
 use crate::addon::Addon;
 use crate::control_plane::server_options::ApiServerSpec;
 use crate::hall::HallSpec;
+pub use crate::node_pool::{NodePool, parse_taint};
 use crate::users::UserSpec;
 
 /// The machines of a cluster and how it is set up.
@@ -132,39 +132,6 @@ pub struct NetworkSpec {
     pub mtu: Option<u32>,
 }
 
-/// A group of identical worker nodes.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields, default)]
-pub struct NodePool {
-    /// The first part of their names: `node` gives `node-1`, `node-2`, …; a pool of one keeps the bare name if it ends in a
-    /// digit.
-    pub name: String,
-    /// The number of nodes.
-    pub count: u32,
-    /// A pool of one keeps the bare name, whatever it ends in.
-    #[serde(skip)]
-    #[schemars(skip)]
-    pub keeps_name: bool,
-    /// What Pods may use: `cpu`, `memory`, `pods`, `ephemeral-storage` and anything else a device plugin would announce.
-    pub allocatable: BTreeMap<String, String>,
-    /// Labels in addition to the standard ones.
-    pub labels: BTreeMap<String, String>,
-    /// Taints: `key=value:Effect` or `key:Effect`.
-    pub taints: Vec<String>,
-    /// The nodes' network segment. Plugins without encapsulation reach only nodes in the same segment.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub segment: String,
-    /// Images of the catalogue that are on their disks from the start, imported and never pulled.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub images: Vec<String>,
-    /// The release of their kubelets; that of the cluster when absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub version: Option<String>,
-    /// The subset of a `KubeletConfiguration` that podlab supports.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub kubelet: Option<KubeletConfiguration>,
-}
-
 /// Latencies in microseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields, default)]
@@ -204,24 +171,6 @@ impl Default for ClusterSpec {
             dns: DnsSpec::default(),
             kube_proxy: ProxySpec::default(),
             delays: Delays::default(),
-        }
-    }
-}
-
-impl Default for NodePool {
-    fn default() -> Self {
-        let allocatable = [("cpu", "4"), ("memory", "8Gi"), ("pods", "110"), ("ephemeral-storage", "50Gi")];
-        Self {
-            name: "node".into(),
-            count: 1,
-            keeps_name: false,
-            allocatable: allocatable.map(|(name, amount)| (name.to_owned(), amount.to_owned())).into(),
-            labels: BTreeMap::new(),
-            taints: Vec::new(),
-            segment: String::new(),
-            images: Vec::new(),
-            version: None,
-            kubelet: None,
         }
     }
 }
@@ -279,18 +228,6 @@ pub enum SpecError {
     Scheduler(podlab_scheduler::ConfigurationError),
     #[error("nodes: \"{0}\" is no node name; use lower case letters, digits and '-'")]
     Name(String),
-}
-
-impl NodePool {
-    pub fn names(&self) -> impl Iterator<Item = String> + '_ {
-        let is_numbered = self.name.ends_with(|last: char| last.is_ascii_digit());
-        let keeps_name = self.count == 1 && (self.keeps_name || is_numbered);
-        (1..=self.count).map(
-            move |number| {
-                if keeps_name { self.name.clone() } else { format!("{}-{number}", self.name) }
-            },
-        )
-    }
 }
 
 impl ClusterSpec {
@@ -382,41 +319,4 @@ impl ClusterSpec {
         }
         Ok(())
     }
-}
-
-impl NodePool {
-    fn check(&self) -> Result<(), SpecError> {
-        let is_name = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-' || byte == b'.';
-        if self.name.is_empty()
-            || self.name.len() > 200
-            || !self.name.bytes().all(is_name)
-            || self.name.starts_with('-')
-        {
-            return Err(SpecError::Name(self.name.clone()));
-        }
-        for (resource, amount) in &self.allocatable {
-            if amount.parse::<Quantity>().is_err() {
-                let (pool, resource, amount) = (self.name.clone(), resource.clone(), amount.clone());
-                return Err(SpecError::Quantity { pool, resource, amount });
-            }
-        }
-        if let Some(Err(why)) = self.kubelet.as_ref().map(KubeletConfiguration::settings) {
-            return Err(SpecError::Kubelet { pool: self.name.clone(), why });
-        }
-        let invalid = self.taints.iter().find(|taint| parse_taint(taint).is_none());
-        invalid.map_or(Ok(()), |taint| Err(SpecError::Taint { pool: self.name.clone(), taint: taint.clone() }))
-    }
-}
-
-/// Parses `key=value:Effect` or `key:Effect`.
-#[must_use]
-pub fn parse_taint(text: &str) -> Option<(String, Option<String>, String)> {
-    let (rest, effect) = text.rsplit_once(':')?;
-    if !matches!(effect, "NoSchedule" | "PreferNoSchedule" | "NoExecute") || rest.is_empty() {
-        return None;
-    }
-    Some(match rest.split_once('=') {
-        Some((key, value)) => (key.to_owned(), Some(value.to_owned()), effect.to_owned()),
-        None => (rest.to_owned(), None, effect.to_owned()),
-    })
 }
