@@ -6,6 +6,7 @@ mod gateway;
 mod ingress;
 mod lost_requests;
 mod on_a_node;
+mod policy_manifests;
 mod proxy;
 mod proxy_cost;
 mod reachability;
