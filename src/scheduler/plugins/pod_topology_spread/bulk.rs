@@ -144,7 +144,7 @@ impl Bulk for PodTopologySpread {
     }
 }
 
-/// The usual case: one constraint for hosts, all of which hold few of the Pods, and at most one more for a few zones. Then
+/// The usual case: one constraint for hosts, all of which hold few of the Pods, and a second for a few zones. Then
 /// nodes differ in few ways, and each is scored once. Returns `false`, and adds nothing, in any other case.
 fn score_by_host(counts: &Counts, requires_all: bool, feasible: &[usize], weight: i64, totals: &mut [i64]) -> bool {
     let ([by_host, by_zone], [hosts, zones]) = (&counts.constraints[..], counts.tallies.all()) else { return false };
