@@ -60,6 +60,8 @@ mod ownership;
 mod readme;
 /// Scheduling by measured usage.
 mod real_use;
+/// Files that released versions wrote.
+mod released;
 /// Determinism, viewing the past and rewinding.
 mod replay;
 /// In-place resize of Pods.

@@ -3,5 +3,5 @@
 mod access;
 mod deployment;
 mod load;
-mod server;
+pub(crate) mod server;
 mod workshop;

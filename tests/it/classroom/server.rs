@@ -17,7 +17,7 @@ use crate::shipped::program;
 pub(super) const LESSON: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/classroom/lesson.yaml");
 pub(super) static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| Runtime::new().unwrap());
 
-pub(super) struct Server {
+pub(crate) struct Server {
     pub child: Child,
     pub greeting: String,
     arguments: Vec<String>,
@@ -26,7 +26,7 @@ pub(super) struct Server {
 }
 
 impl Server {
-    pub(super) fn start(folder: &Path, arguments: &[&str]) -> Self {
+    pub(crate) fn start(folder: &Path, arguments: &[&str]) -> Self {
         Self::at("127.0.0.1:0", folder, arguments.iter().map(ToString::to_string).collect())
     }
 
@@ -54,7 +54,7 @@ impl Server {
         *self = Self::at(self.socket(), &self.folder, self.arguments.clone());
     }
 
-    pub(super) fn printed(&self, label: &str) -> &str {
+    pub(crate) fn printed(&self, label: &str) -> &str {
         self.greeting.lines().find_map(|line| line.strip_prefix(label)?.split_whitespace().next()).unwrap()
     }
 
@@ -85,7 +85,7 @@ impl Server {
         RUNTIME.block_on(self.client().request(path, secret, (!body.is_null()).then(|| body.to_string()))).unwrap()
     }
 
-    pub(super) fn page(&self, label: &str, file: &str) -> String {
+    pub(crate) fn page(&self, label: &str, file: &str) -> String {
         self.request(&format!("{}{file}", self.printed(label)), "", Value::Null).1
     }
 }
