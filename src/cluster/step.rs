@@ -121,6 +121,12 @@ impl Cluster {
     }
 
     pub(crate) fn handle_input(&mut self, input: Input) {
+        // The tests of what survives a bug need a bug. Packages are built without it.
+        #[cfg(debug_assertions)]
+        if let Input::Kubectl { line, .. } | Input::AtTerminal { line, .. } = &input {
+            assert!(!line.ends_with("get podlab-test-panic"), "a panic for the tests");
+        }
+
         match input {
             Input::Kubectl { invocation, line, files, stdin } => {
                 let workspace =
