@@ -40,6 +40,7 @@ pub mod kind;
 mod kind_table;
 mod kinds;
 pub mod lazy_meta;
+pub mod limits;
 pub mod meta;
 pub mod metrics;
 pub mod names;
