@@ -220,7 +220,12 @@ impl ApiServer {
         ctx: &mut Ctx<'_>,
     ) {
         let (caller, call_id) = (inbound.caller, inbound.ticket);
-        if let Err(status) = stage(self, inbound, ctx) {
+        let result = stage(self, inbound, ctx);
+
+        // Nobody waits for the answer to a one-way request, such as an Event.
+        if let Err(status) = result
+            && caller != Caller::NOBODY
+        {
             ctx.effects.push(Effect::Respond { caller, call_id, outcome: Err(status) });
         }
     }
