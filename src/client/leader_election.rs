@@ -175,7 +175,7 @@ impl LeaderElector {
                 .filter(|_| holds)
                 .map_or(Some(time::micro_time(now)), |spec| spec.acquire_time.clone()),
             renew_time: Some(time::micro_time(now)),
-            lease_transitions: Some(if holds || before.is_none() { transitions } else { transitions + 1 }),
+            lease_transitions: Some(if holds || before.is_none() { transitions } else { transitions.wrapping_add(1) }),
             ..LeaseSpec::default()
         }
     }

@@ -74,10 +74,10 @@ impl History {
         collisions: Option<i32>,
     ) -> TemplateRevision {
         let data = data(template);
-        let next = self.all.last().map_or(0, |last| last.revision) + 1;
+        let next = self.all.last().map_or(0, |last| last.revision).wrapping_add(1);
         let known = self.all.iter().rev().find(|one| one.data.as_ref().is_some_and(|held| held.0 == data));
         match known {
-            Some(known) if known.revision + 1 == next => TemplateRevision::Current(Arc::clone(known)),
+            Some(known) if known.revision.wrapping_add(1) == next => TemplateRevision::Current(Arc::clone(known)),
             Some(known) => {
                 let mut earlier = (**known).clone();
                 earlier.revision = next;

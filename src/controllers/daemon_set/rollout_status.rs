@@ -40,8 +40,8 @@ pub fn rollout_status(set: &Arc<DaemonSet>, caches: &Caches) -> RolloutStatus {
     let missing = rolling.and_then(|rolling| rolling.max_unavailable.as_ref()).map_or(1, |number| limit(Some(number)));
     RolloutStatus::WaitsForNewPods(RollingUpdateStatus {
         updated: (updated, desired),
-        total: (i32::try_from(pods.len()).unwrap_or(i32::MAX), desired + surge),
-        available: (available, desired - missing.max(i32::from(surge == 0))),
+        total: (i32::try_from(pods.len()).unwrap_or(i32::MAX), desired.saturating_add(surge)),
+        available: (available, desired.saturating_sub(missing.max(i32::from(surge == 0)))),
         pods: sick,
         timed_out: false,
     })

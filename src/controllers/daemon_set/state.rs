@@ -271,7 +271,7 @@ impl DaemonSetState {
             Some(IntOrString::Int(number)) => usize::try_from(number).unwrap_or(0),
             Some(IntOrString::String(text)) => {
                 let percent: usize = text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
-                (self.desired() * percent).div_ceil(100)
+                self.desired().saturating_mul(percent).div_ceil(100)
             }
         }
     }

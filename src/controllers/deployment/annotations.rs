@@ -33,15 +33,15 @@ pub fn revision(rs: &ReplicaSet) -> i64 {
     rs.metadata.annotation(REVISION).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
-/// An annotation with a number.
+/// An annotation with a number that is not negative. Source: `getNonNegativeInt32FromAnnotation`.
 #[must_use]
 pub fn number(rs: &ReplicaSet, key: &str) -> Option<i32> {
-    rs.metadata.annotation(key)?.parse().ok()
+    rs.metadata.annotation(key)?.parse().ok().filter(|number| *number >= 0)
 }
 
 /// The highest revision of `old`, plus one.
 pub fn next_revision<'a>(old: impl Iterator<Item = &'a ReplicaSet>) -> i64 {
-    old.map(revision).max().unwrap_or(0) + 1
+    old.map(revision).max().unwrap_or(0).wrapping_add(1)
 }
 
 /// The annotations that are copied to ReplicaSets.
@@ -82,7 +82,7 @@ pub fn annotate_new(deployment: &Deployment, rs: &mut ReplicaSet, new_revision: 
 pub fn set_sizes(deployment: &Deployment, rs: &mut ReplicaSet) -> bool {
     let replicas = bounds::replicas(deployment);
     let desired = set(rs, DESIRED_REPLICAS, &replicas.to_string());
-    set(rs, MAX_REPLICAS, &(replicas + bounds::max_surge(deployment)).to_string()) || desired
+    set(rs, MAX_REPLICAS, &replicas.wrapping_add(bounds::max_surge(deployment)).to_string()) || desired
 }
 
 fn set(rs: &mut ReplicaSet, key: &str, value: &str) -> bool {

@@ -1,6 +1,7 @@
 //! How many Pods a rollout may have above and below the desired number.
 //!
-//! Models `pkg/controller/deployment/util/deployment_util.go`, `ResolveFenceposts`.
+//! Models `pkg/controller/deployment/util/deployment_util.go`, `ResolveFenceposts`. Go's `int32` wraps around, and so does the
+//! arithmetic of this controller: with two billion replicas, the annotation `max-replicas` is negative on a real cluster too.
 
 use podlab_model::apps::Deployment;
 use podlab_model::metav1::IntOrString;
@@ -20,6 +21,16 @@ pub fn is_rolling(deployment: &Deployment) -> bool {
 #[must_use]
 pub fn max_surge(deployment: &Deployment) -> i32 {
     if is_rolling(deployment) { resolve(deployment).0 } else { 0 }
+}
+
+/// The desired Pods and the surge.
+pub(super) fn max_total(deployment: &Deployment) -> i32 {
+    replicas(deployment).wrapping_add(max_surge(deployment))
+}
+
+/// The desired Pods without those that may be unavailable.
+pub(super) fn min_available(deployment: &Deployment) -> i32 {
+    replicas(deployment).wrapping_sub(max_unavailable(deployment))
 }
 
 /// How many of the desired Pods may be unavailable.
@@ -51,8 +62,9 @@ pub fn scaled(value: Option<&IntOrString>, total: i32, round_up: bool) -> i32 {
         Some(IntOrString::Int(number)) => *number,
         Some(IntOrString::String(text)) => {
             let percent: i64 = text.strip_suffix('%').and_then(|digits| digits.parse().ok()).unwrap_or(0);
-            let product = percent * i64::from(total) + if round_up { 99 } else { 0 };
-            i32::try_from(product / 100).unwrap_or(i32::MAX)
+            let product = i128::from(percent) * i128::from(total) + if round_up { 99 } else { 0 };
+            // Go's `int32(…)` keeps the low bits.
+            (product / 100) as i32
         }
     }
 }

@@ -54,6 +54,11 @@ impl View {
         self.all().filter(|rs| replicas(rs) > 0)
     }
 
+    /// The sum of a count over all ReplicaSets. It wraps around, as in Go.
+    pub(super) fn total(&self, count: fn(&ReplicaSet) -> i32) -> i32 {
+        self.all().map(|rs| count(rs)).fold(0, i32::wrapping_add)
+    }
+
     /// `spec.replicas` of the new ReplicaSet; 0 before it exists.
     #[must_use]
     pub fn new_replicas(&self) -> i32 {

@@ -116,7 +116,7 @@ pub fn after_failure(view: &View, message: &str) -> Option<Deployment> {
 pub fn after_collision(deployment: &Deployment) -> Deployment {
     let mut deployment = deployment.clone();
     let status = deployment.status.get_or_insert_default();
-    status.collision_count = Some(status.collision_count.unwrap_or(0) + 1);
+    status.collision_count = Some(status.collision_count.unwrap_or(0).wrapping_add(1));
     deployment
 }
 

@@ -31,17 +31,21 @@ pub fn new_size(view: &View) -> i32 {
     if !bounds::is_rolling(&view.deployment) {
         return wanted;
     }
-    let total: i32 = view.all().map(|rs| replicas(rs)).sum();
-    let room = wanted + bounds::max_surge(&view.deployment) - total;
-    if room <= 0 { size } else { size + room.min(wanted - size) }
+
+    let total = view.total(replicas);
+    let max_total = bounds::max_total(&view.deployment);
+    if total >= max_total {
+        return size;
+    }
+    size.wrapping_add(max_total.wrapping_sub(total).min(wanted - size))
 }
 
 fn scale_down(view: &View, new: &ReplicaSet) -> Vec<Step> {
     let mut sizes: Vec<(&Arc<ReplicaSet>, i32)> =
         view.old.iter().map(|rs| (rs, replicas(rs))).filter(|(_, size)| *size > 0).collect();
-    let min_available = bounds::replicas(&view.deployment) - bounds::max_unavailable(&view.deployment);
-    let total: i32 = view.all().map(|rs| replicas(rs)).sum();
-    let may_go = total - min_available - (replicas(new) - available(new));
+    let min_available = bounds::min_available(&view.deployment);
+    let new_unavailable = replicas(new) - available(new);
+    let may_go = view.total(replicas).wrapping_sub(min_available).wrapping_sub(new_unavailable);
     if sizes.is_empty() || may_go <= 0 {
         return Vec::new();
     }
@@ -55,7 +59,7 @@ fn scale_down(view: &View, new: &ReplicaSet) -> Vec<Step> {
             left -= gone;
         }
     }
-    let mut left = view.all().map(|rs| available(rs)).sum::<i32>() - min_available;
+    let mut left = view.total(available).wrapping_sub(min_available);
     for (rs, size) in &mut sizes {
         let gone = (*size).min(left);
         if gone > 0 {

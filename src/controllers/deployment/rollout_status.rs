@@ -43,15 +43,14 @@ pub fn rollout_status(deployment: &Arc<Deployment>, caches: &Caches) -> RolloutS
 fn waiting(view: &View, caches: &Caches) -> Option<RollingUpdateStatus> {
     let (deployment, new) = (&view.deployment, view.new.as_ref()?);
     let wanted = bounds::replicas(deployment);
-    let sum = |count: fn(&ReplicaSet) -> i32| view.all().map(|rs| count(rs)).sum::<i32>();
     if available(new) >= replicas(new) {
         return None;
     }
     let pods = caches.controlled_by::<Pod>(new.metadata.uid()).filter(|pod| pod.is_active() && !pod.is_ready());
     Some(RollingUpdateStatus {
         updated: (actual(new), wanted),
-        total: (sum(actual), wanted + bounds::max_surge(deployment)),
-        available: (sum(available), wanted - bounds::max_unavailable(deployment)),
+        total: (view.total(actual), bounds::max_total(deployment)),
+        available: (view.total(available), bounds::min_available(deployment)),
         pods: pods.map(|pod| BlockingPod::of(pod)).collect(),
         timed_out: progress_reason(deployment) == reason::TIMED_OUT,
     })

@@ -46,23 +46,22 @@ fn is_saturated(view: &View) -> bool {
 
 fn in_proportion(view: &View, mut active: Vec<&Arc<ReplicaSet>>) -> Vec<Step> {
     let wanted = bounds::replicas(&view.deployment);
-    let total: i32 = active.iter().map(|rs| replicas(rs)).sum();
-    let allowed = if wanted > 0 { wanted + bounds::max_surge(&view.deployment) } else { 0 };
-    let to_add = allowed - total;
+    let allowed = if wanted > 0 { bounds::max_total(&view.deployment) } else { 0 };
+    let to_add = allowed.wrapping_sub(view.total(replicas));
     active.sort_by(|one, two| {
         let age = by_creation(one, two);
         let newer_first = if to_add > 0 { age.reverse() } else { age };
         Reverse(replicas(one)).cmp(&Reverse(replicas(two))).then(newer_first)
     });
-    let mut added = 0;
+    let mut added = 0_i32;
     let mut sizes: Vec<i32> = Vec::new();
     for rs in &active {
         let share = share(view, rs, to_add, added);
-        added += share;
-        sizes.push(replicas(rs) + share);
+        added = added.wrapping_add(share);
+        sizes.push(replicas(rs).wrapping_add(share));
     }
     if let Some(largest) = sizes.first_mut().filter(|_| to_add != 0) {
-        *largest = (*largest + to_add - added).max(0);
+        *largest = largest.wrapping_add(to_add).wrapping_sub(added).max(0);
     }
     // ReplicaSets that keep their size are written, too, for their annotations.
     active.iter().zip(sizes).map(|(rs, size)| Step::scale(rs, size)).collect()
@@ -75,7 +74,7 @@ fn share(view: &View, rs: &ReplicaSet, to_add: i32, added: i32) -> i32 {
         return 0;
     }
     let fraction = fraction(view, rs);
-    let left = to_add - added;
+    let left = to_add.wrapping_sub(added);
     if to_add > 0 { fraction.min(left) } else { fraction.max(left) }
 }
 
@@ -90,9 +89,10 @@ fn fraction(view: &View, rs: &ReplicaSet) -> i32 {
     if before == 0 {
         return 0;
     }
-    let product = i64::from(size) * i64::from(wanted + bounds::max_surge(&view.deployment));
+
+    let product = i64::from(size.wrapping_mul(bounds::max_total(&view.deployment)));
     let before = i64::from(before);
     // Rounded half away from zero.
-    let rounded = (2 * product + before) / (2 * before);
-    i32::try_from(rounded).unwrap_or(i32::MAX) - size
+    let rounded = (2 * product + product.signum() * before) / (2 * before);
+    (rounded as i32).wrapping_sub(size)
 }

@@ -23,22 +23,21 @@ pub fn progress_deadline(deployment: &Deployment) -> Option<SimDuration> {
 pub fn counted(view: &View) -> DeploymentStatus {
     let deployment = &view.deployment;
     let before = deployment.status.as_ref();
-    let sum = |count: fn(&ReplicaSet) -> i32| view.all().map(|rs| count(rs)).sum::<i32>();
-    let available = sum(replica_sets::available);
-    let terminating: Option<i32> =
-        view.all().map(|rs| rs.status.as_ref().and_then(|status| status.terminating_replicas)).sum();
+    let available = view.total(replica_sets::available);
+    let terminating =
+        view.all().try_fold(0_i32, |sum, rs| Some(sum.wrapping_add(rs.status.as_ref()?.terminating_replicas?)));
     let mut status = DeploymentStatus {
         observed_generation: deployment.metadata.generation,
-        replicas: omit_zero(sum(replica_sets::actual)),
+        replicas: omit_zero(view.total(replica_sets::actual)),
         updated_replicas: omit_zero(view.new.as_deref().map_or(0, replica_sets::actual)),
-        ready_replicas: omit_zero(sum(replica_sets::ready)),
+        ready_replicas: omit_zero(view.total(replica_sets::ready)),
         available_replicas: omit_zero(available),
-        unavailable_replicas: omit_zero((sum(replica_sets::replicas) - available).max(0)),
+        unavailable_replicas: omit_zero(view.total(replica_sets::replicas).wrapping_sub(available).max(0)),
         terminating_replicas: terminating,
         collision_count: before.and_then(|before| before.collision_count),
         conditions: before.and_then(|before| before.conditions.clone()),
     };
-    let enough = available >= bounds::replicas(deployment) - bounds::max_unavailable(deployment);
+    let enough = available >= bounds::min_available(deployment);
     let (truth, why, message) = if enough {
         ("True", "MinimumReplicasAvailable", "Deployment has minimum availability.")
     } else {
@@ -106,7 +105,7 @@ pub fn is_complete(deployment: &Deployment, status: &DeploymentStatus) -> bool {
 
 fn has_progressed(old: Option<&DeploymentStatus>, new: &DeploymentStatus) -> bool {
     let updated = |status: &DeploymentStatus| status.updated_replicas.unwrap_or(0);
-    let outdated = |status: &DeploymentStatus| status.replicas.unwrap_or(0) - updated(status);
+    let outdated = |status: &DeploymentStatus| status.replicas.unwrap_or(0).wrapping_sub(updated(status));
     let nothing = DeploymentStatus::default();
     let before = old.unwrap_or(&nothing);
     updated(new) > updated(before)

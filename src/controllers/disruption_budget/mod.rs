@@ -242,7 +242,7 @@ fn status(sync: &Sync, now: SimTime) -> (PodDisruptionBudgetStatus, Option<SimDu
         stays
     });
     let healthy = number(sync.healthy - disrupted.keys().filter(|name| sync.evicted[*name]).count());
-    let allowed = if expected <= 0 { 0 } else { (healthy - desired).max(0) };
+    let allowed = if expected <= 0 { 0 } else { healthy.wrapping_sub(desired).max(0) };
     let verdict = if allowed > 0 { ("True", "SufficientPods", "") } else { ("False", "InsufficientPods", "") };
     let status = PodDisruptionBudgetStatus {
         conditions: Some(vec![condition(verdict, budget.metadata.generation, &old, now)]),
@@ -261,7 +261,7 @@ fn expected(budget: &PodDisruptionBudget, pods: usize, owners: &Owners) -> (i32,
     let Some(spec) = &budget.spec else { return (0, 0) };
     if let Some(most) = &spec.max_unavailable {
         let expected = owners.scale();
-        return (expected, (expected - scaled(Some(most), expected, true)).max(0));
+        return (expected, expected.wrapping_sub(scaled(Some(most), expected, true)).max(0));
     }
     match &spec.min_available {
         Some(IntOrString::Int(least)) => (number(pods), *least),

@@ -85,7 +85,7 @@ impl Owners {
     #[must_use]
     pub fn scale(&self) -> i32 {
         let requested = self.requested.values().filter_map(|answer| answer.as_ref().ok().copied().flatten());
-        self.sizes.values().sum::<i32>() + requested.sum::<i32>()
+        self.sizes.values().copied().chain(requested).fold(0, i32::wrapping_add)
     }
 }
 

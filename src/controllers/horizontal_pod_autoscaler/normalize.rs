@@ -172,11 +172,11 @@ impl ScaleHistory {
         }
         let changed = |events: &[(SimTime, i32)], seconds: i32| -> i32 {
             let cutoff = ago(now, seconds);
-            events.iter().filter(|(at, _)| *at > cutoff).map(|(_, change)| *change).sum()
+            events.iter().filter(|(at, _)| *at > cutoff).map(|(_, change)| *change).fold(0, i32::wrapping_add)
         };
         let limits = rules.policies.iter().flatten().map(|policy| {
             let seconds = policy.period_seconds;
-            let start = current - changed(&self.ups, seconds) + changed(&self.downs, seconds);
+            let start = current.wrapping_sub(changed(&self.ups, seconds)).wrapping_add(changed(&self.downs, seconds));
             let (start, value) = (i64::from(start), i64::from(policy.value));
             let limit = match (policy.type_.as_str(), is_up) {
                 ("Pods", true) => start + value,
@@ -195,7 +195,7 @@ impl ScaleHistory {
 
 /// The limits without `spec.behavior`. Source: `convertDesiredReplicasWithRules`.
 fn limit(desired: i32, bounds: Bounds) -> (i32, (&'static str, &'static str)) {
-    let rate_limit = (SCALE_UP_FACTOR * bounds.current).max(SCALE_UP_MINIMUM);
+    let rate_limit = bounds.current.saturating_mul(SCALE_UP_FACTOR).max(SCALE_UP_MINIMUM);
     let (most, why) = if bounds.max > rate_limit { (rate_limit, UP_LIMIT) } else { (bounds.max, TOO_MANY) };
     if desired < bounds.min {
         (bounds.min, TOO_FEW)

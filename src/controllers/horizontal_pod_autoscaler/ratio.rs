@@ -67,7 +67,9 @@ impl Tolerances {
     #[must_use]
     pub fn include(self, ratio: Ratio) -> bool {
         let used = ratio.used * 1_000;
-        ratio.target * i128::from(1_000 - self.down) <= used && used <= ratio.target * i128::from(1_000 + self.up)
+        let lowest = ratio.target * (1_000 - i128::from(self.down));
+        let highest = ratio.target * (1_000 + i128::from(self.up));
+        (lowest..=highest).contains(&used)
     }
 }
 

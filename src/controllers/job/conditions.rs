@@ -97,7 +97,7 @@ pub fn ending(job: &Job, counts: &PodCounts) -> Option<Ending> {
         let message = "Job has exceeded the specified maximal number of failed indexes";
         return Some(Ending::new(false, "MaxFailedIndexesExceeded", message));
     }
-    if given_up > 0 && given_up + succeeded >= spec.completions.unwrap_or(0) {
+    if given_up > 0 && given_up.wrapping_add(succeeded) >= spec.completions.unwrap_or(0) {
         return Some(Ending::new(false, "FailedIndexes", "Job has failed indexes"));
     }
     if let Some(message) = policies::success(job, &counts.completed) {
@@ -119,9 +119,9 @@ fn is_past_limit_on_failure(job: &Job, counts: &PodCounts, limit: i32) -> bool {
     }
     let restarts = |pod: &std::sync::Arc<podlab_model::Pod>| -> i32 {
         let init = pod.status.init_container_statuses.iter().flatten();
-        pod.container_statuses().iter().chain(init).map(|status| status.restart_count).sum()
+        pod.container_statuses().iter().chain(init).map(|status| status.restart_count).fold(0, i32::wrapping_add)
     };
-    let total: i32 = counts.active.iter().map(restarts).sum();
+    let total = counts.active.iter().map(restarts).fold(0, i32::wrapping_add);
     if limit == 0 { total > 0 } else { total >= limit }
 }
 

@@ -75,14 +75,14 @@ impl PodCounts {
             if still(&uid) {
                 self.uncounted_succeeded.insert(uid.clone());
             } else {
-                self.counted_succeeded += 1;
+                self.counted_succeeded = self.counted_succeeded.wrapping_add(1);
             }
         }
         for uid in known.failed.iter().flatten() {
             if still(&uid) {
                 self.uncounted_failed.insert(uid.clone());
             } else {
-                self.counted_failed += 1;
+                self.counted_failed = self.counted_failed.wrapping_add(1);
             }
         }
     }
@@ -130,12 +130,12 @@ impl PodCounts {
         if indexes::is_indexed(job) {
             return self.completed.len();
         }
-        self.counted_succeeded + number(self.uncounted_succeeded.len())
+        self.counted_succeeded.wrapping_add(number(self.uncounted_succeeded.len()))
     }
 
     #[must_use]
     pub fn failed(&self) -> i32 {
-        self.counted_failed + number(self.uncounted_failed.len())
+        self.counted_failed.wrapping_add(number(self.uncounted_failed.len()))
     }
 
     /// The uncounted Pods in the format of the status.

@@ -125,7 +125,8 @@ impl IndexFailures {
         let carried = |key: &str| pod.metadata.annotation(key).and_then(|text| text.parse::<i32>().ok()).unwrap_or(0);
         let action = match_pod_failure_policy(job, pod);
         let ignored = i32::from(action == FailureAction::Ignore);
-        let (failures, ignored) = (carried(FAILURES) + 1 - ignored, carried(IGNORED) + ignored);
+        let failures = carried(FAILURES).wrapping_add(1 - ignored);
+        let ignored = carried(IGNORED).wrapping_add(ignored);
         if action == FailureAction::FailIndex || failures > limit {
             self.failed.insert(index);
             return;
@@ -139,7 +140,7 @@ impl IndexFailures {
     #[must_use]
     pub fn next_try(&self, index: i32) -> Option<SimTime> {
         let (failures, ignored, at) = self.counts.get(&index)?;
-        Some(*at + backoff::wait(failures + ignored))
+        Some(*at + backoff::wait(failures.wrapping_add(*ignored)))
     }
 
     /// The annotations of the next Pod of this index.

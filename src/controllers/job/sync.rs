@@ -88,7 +88,7 @@ impl Sync {
             // Without `completions`, no Pods are added after the first success.
             None if succeeded > 0 => active.min(parallelism),
             None => parallelism,
-            Some(completions) => parallelism.min(usize::try_from(completions - succeeded).unwrap_or(0)),
+            Some(completions) => parallelism.min(usize::try_from(completions.wrapping_sub(succeeded)).unwrap_or(0)),
         };
         let redundant = self.redundant().len();
         if active > wanted || redundant > 0 {
@@ -337,8 +337,9 @@ impl Sync {
         let Some(pod) = self.counts.tracked.iter().find(|pod| pod.metadata.name() == name) else { return };
         let uid = pod.metadata.uid();
         let take = |uids: &mut BTreeSet<String>| i32::from(uids.remove(uid));
-        self.counts.counted_succeeded += take(&mut self.counts.uncounted_succeeded);
-        self.counts.counted_failed += take(&mut self.counts.uncounted_failed);
+        self.counts.counted_succeeded =
+            self.counts.counted_succeeded.wrapping_add(take(&mut self.counts.uncounted_succeeded));
+        self.counts.counted_failed = self.counts.counted_failed.wrapping_add(take(&mut self.counts.uncounted_failed));
     }
 }
 

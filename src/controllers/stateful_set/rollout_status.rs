@@ -38,8 +38,8 @@ pub fn rollout_status(set: &Arc<StatefulSet>, caches: &Caches) -> RolloutStatus 
     if strategy.and_then(|strategy| strategy.type_.as_deref()) == Some("OnDelete") {
         return RolloutStatus::WaitsForDeletion(old.iter().map(|(_, pod)| pod.metadata.name().to_owned()).collect());
     }
-    if old.iter().all(|(ordinal, _)| *ordinal < start + partition) {
-        return RolloutStatus::KeptByPartition(start + partition);
+    if old.iter().all(|(ordinal, _)| i64::from(*ordinal) < i64::from(start) + i64::from(partition)) {
+        return RolloutStatus::KeptByPartition(start.saturating_add(partition));
     }
     RolloutStatus::Progressing
 }

@@ -58,16 +58,31 @@ impl StatefulSetState {
         ordinals.and_then(|ordinals| ordinals.start).unwrap_or(0)
     }
 
-    fn end(&self) -> i32 {
-        self.start() + self.set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1)
+    /// The ordinals of the set, from `first` on. They end at `i32::MAX`: Go does not recognise a Pod with a higher one as a member.
+    fn ordinals_from(&self, first: i64) -> impl DoubleEndedIterator<Item = i32> + use<> {
+        let end = self.end().min(i64::from(i32::MAX) + 1);
+        (first..end).map(|ordinal| i32::try_from(ordinal).expect("the range ends in time"))
+    }
+
+    fn ordinals(&self) -> impl DoubleEndedIterator<Item = i32> + use<> {
+        self.ordinals_from(self.start().into())
+    }
+
+    /// Like [`Self::partition_end`], it may exceed 32 bits.
+    fn end(&self) -> i64 {
+        i64::from(self.start()) + i64::from(self.set.spec.as_ref().and_then(|spec| spec.replicas).unwrap_or(1))
     }
 
     /// Pods with a lower ordinal keep the old revision.
     #[must_use]
     pub fn partition(&self) -> i32 {
+        i32::try_from(self.partition_end()).unwrap_or(i32::MAX)
+    }
+
+    fn partition_end(&self) -> i64 {
         let strategy = self.set.spec.as_ref().and_then(|spec| spec.update_strategy.as_ref());
         let rolling = strategy.and_then(|strategy| strategy.rolling_update.as_ref());
-        self.start() + rolling.and_then(|rolling| rolling.partition).unwrap_or(0)
+        i64::from(self.start()) + i64::from(rolling.and_then(|rolling| rolling.partition).unwrap_or(0))
     }
 
     #[must_use]
@@ -101,7 +116,7 @@ impl StatefulSetState {
     /// Whether an ordinal is outside of the range of the set.
     #[must_use]
     pub fn is_surplus(&self, ordinal: i32) -> bool {
-        ordinal < self.start() || ordinal >= self.end()
+        ordinal < self.start() || i64::from(ordinal) >= self.end()
     }
 
     /// Whether a Pod or the set itself uses a revision.
@@ -115,7 +130,7 @@ impl StatefulSetState {
     /// The Pod to create with this ordinal.
     #[must_use]
     pub fn pod(&self, ordinal: i32) -> Pod {
-        let keeps = if self.is_on_delete() { false } else { ordinal < self.partition() };
+        let keeps = if self.is_on_delete() { false } else { i64::from(ordinal) < self.partition_end() };
         if keeps {
             return identity::pod(&self.set, ordinal, &self.current_template, &self.current);
         }
@@ -135,7 +150,7 @@ impl StatefulSetState {
 
     /// Creates missing Pods, lowest ordinal first. Returns whether to continue.
     fn create_missing(&self, steps: &mut Vec<Step>) -> bool {
-        for ordinal in self.start()..self.end() {
+        for ordinal in self.ordinals() {
             let Some(pod) = self.pods.get(&ordinal) else {
                 steps.push(Step::Create(ordinal));
                 if self.is_ordered() {
@@ -199,14 +214,14 @@ impl StatefulSetState {
     /// Source: `updateStatefulSetAfterInvariantEstablished`.
     fn update_many(&self, most: usize, steps: &mut Vec<Step>) {
         let is_away = |ordinal: &i32| !self.pods.get(ordinal).is_some_and(|pod| self.is_available(pod));
-        let away = (self.start()..self.end()).filter(is_away).count();
-        let old = (self.partition().max(self.start())..self.end()).rev().filter_map(|ordinal| self.pods.get(&ordinal));
+        let away = self.ordinals().filter(is_away).count();
+        let old = self.ordinals_from(self.partition_end()).rev().filter_map(|ordinal| self.pods.get(&ordinal));
         let old = old.filter(|pod| identity::revision(pod) != self.update && !pod.metadata.is_terminating());
         steps.extend(old.take(most.saturating_sub(away)).map(|pod| Step::Delete(Arc::clone(pod))));
     }
 
     fn update_next(&self, steps: &mut Vec<Step>) {
-        for ordinal in (self.partition().max(self.start())..self.end()).rev() {
+        for ordinal in self.ordinals_from(self.partition_end()).rev() {
             let Some(pod) = self.pods.get(&ordinal) else { return };
             if identity::revision(pod) != self.update && !pod.metadata.is_terminating() {
                 steps.push(Step::Delete(Arc::clone(pod)));

@@ -82,17 +82,17 @@ impl Calculation<'_> {
         let measured = |samples: &Samples| {
             let known = samples.iter().filter_map(|(name, sample)| Some((sample.value, *requests.get(name)?)));
             let (used, requested, count) = known.fold((0_i64, 0_i64, 0_i64), |(used, all, count), (value, request)| {
-                (used + value, all + request, count + 1)
+                (used.wrapping_add(value), all.wrapping_add(request), count + 1)
             });
             if requested == 0 {
                 return Err("no metrics returned matched known pods".to_owned());
             }
-            Ok((i32::try_from(used * 100 / requested).unwrap_or(i32::MAX), used / count))
+            Ok((i32::try_from(used.wrapping_mul(100).wrapping_div(requested)).unwrap_or(i32::MAX), used / count))
         };
         let (utilization, average) = measured(&samples)?;
         let ratio = |utilization: i32| Ratio::of(utilization.into(), target.into());
         let share = i64::from(target.max(100));
-        let assumed = |name: &str| requests.get(name).copied().unwrap_or_default() * share / 100;
+        let assumed = |name: &str| requests.get(name).copied().unwrap_or_default().wrapping_mul(share) / 100;
         let replicas = self.decide(samples, &groups, ratio(utilization), assumed, |samples| {
             measured(samples).map(|(utilization, _)| ratio(utilization))
         })?;
@@ -104,7 +104,7 @@ impl Calculation<'_> {
         let groups = self.prepare(&mut samples)?;
         let average = |samples: &Samples| {
             let count = i64::try_from(samples.len()).unwrap_or(i64::MAX).max(1);
-            samples.values().map(|sample| sample.value).sum::<i64>() / count
+            samples.values().map(|sample| sample.value).fold(0, i64::wrapping_add) / count
         };
         let used = average(&samples);
         let replicas = self.decide(
@@ -221,12 +221,12 @@ impl Calculation<'_> {
         if containers.peek().is_none() {
             return Err(format!("container {} not found in Pod {name}", self.container));
         }
-        let requested = containers.map(|container| {
+        let mut requested = containers.map(|container| {
             let requests = container.resources.as_ref().and_then(|resources| resources.requests.as_ref());
             let missing = || format!("missing request for {resource} in container {} of Pod {name}", container.name);
             amount(requests).ok_or_else(missing)
         });
-        requested.sum()
+        requested.try_fold(0_i64, |sum, amount| Ok(sum.wrapping_add(amount?)))
     }
 }
 
