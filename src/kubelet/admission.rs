@@ -172,7 +172,7 @@ pub(super) fn fits_allocatable<'a>(
     for (name, text) in allocatable {
         let Some(capacity) = capacity_of(name, text) else { continue };
         let (requested, used) = if name == "pods" { (1, count) } else { (wanted.amount(name), used.amount(name)) };
-        if requested > 0 && used + requested > capacity {
+        if requested > 0 && used.saturating_add(requested) > capacity {
             let message = format!(
                 "Node didn't have enough resource: {name}, requested: {requested}, used: {used}, capacity: {capacity}"
             );

@@ -161,7 +161,7 @@ impl PodWorker {
             KillPhase::WaitingForOthers | KillPhase::Killed => {}
         }
         let spent = now.since(kill.began_at).as_secs();
-        kill.grace = kill.grace.min(spent + grace);
+        kill.grace = kill.grace.min(spent.saturating_add(grace));
         scope.wake(self.number, now + SimDuration::from_secs(grace));
         scope.wake(self.number, ends_at);
     }

@@ -23,7 +23,7 @@ pub fn oom_score_adj(pod: &Pod, container: &Container, node_memory: u64) -> i32 
         QosClass::Burstable => {
             let request =
                 amount(container.resources.as_ref(), false, "memory").map_or(0, Quantity::value).max(0) as u64;
-            let share = 1000 * request / node_memory.max(1);
+            let share = request.saturating_mul(1000) / node_memory.max(1);
             (1000 - i32::try_from(share).unwrap_or(1000)).clamp(3, 999)
         }
     }

@@ -280,7 +280,9 @@ impl PodWorker {
         let limits: Option<Vec<u64>> =
             living.clone().map(|slot| limit(slot.spec(&self.pod).resources.as_ref())).collect();
         let used: u64 = living.map(usage).sum();
-        if let Some(new) = limits.map(|all| all.iter().sum::<u64>()).filter(|new| lowered && used > *new) {
+        if let Some(new) =
+            limits.map(|all| all.into_iter().fold(0, u64::saturating_add)).filter(|new| lowered && used > *new)
+        {
             errors.insert(0, format!("attempting to set pod memory limit ({new}) below current usage ({used})"));
         }
         match errors.as_slice() {

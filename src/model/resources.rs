@@ -238,8 +238,8 @@ pub fn qos_class(spec: &PodSpec) -> QosClass {
         let limited = Resources::of(resources.and_then(|all| all.limits.as_ref()));
         all_limited &= limited.milli_cpu > 0 && limited.memory > 0;
         for (index, name) in ["cpu", "memory"].into_iter().enumerate() {
-            requests[index] += requested.amount(name).max(0);
-            limits[index] += limited.amount(name).max(0);
+            requests[index] = requests[index].saturating_add(requested.amount(name).max(0));
+            limits[index] = limits[index].saturating_add(limited.amount(name).max(0));
         }
     }
     match (requests, limits) {

@@ -55,8 +55,8 @@ impl NodeInfo {
 
     pub fn add_pod(&mut self, pod: Arc<PodInfo>) {
         self.requested.add(&pod.demand.requests);
-        self.non_zero.milli_cpu += pod.demand.non_zero.milli_cpu;
-        self.non_zero.memory += pod.demand.non_zero.memory;
+        self.non_zero.milli_cpu = self.non_zero.milli_cpu.wrapping_add(pod.demand.non_zero.milli_cpu);
+        self.non_zero.memory = self.non_zero.memory.wrapping_add(pod.demand.non_zero.memory);
         self.demands.push(pod.demand.number);
         self.pods.push(pod);
     }
@@ -67,8 +67,8 @@ impl NodeInfo {
         let pod = self.pods.swap_remove(index);
         self.demands.swap_remove(index);
         self.requested.subtract(&pod.demand.requests);
-        self.non_zero.milli_cpu -= pod.demand.non_zero.milli_cpu;
-        self.non_zero.memory -= pod.demand.non_zero.memory;
+        self.non_zero.milli_cpu = self.non_zero.milli_cpu.wrapping_sub(pod.demand.non_zero.milli_cpu);
+        self.non_zero.memory = self.non_zero.memory.wrapping_sub(pod.demand.non_zero.memory);
         Some(pod)
     }
 

@@ -127,7 +127,7 @@ fn capacity(level: &LimitedPriorityLevelConfiguration, all_seats: u64, all_share
     let response = level.limit_response.as_ref().filter(|response| response.type_ == "Queue");
     let queuing = response.and_then(|response| response.queuing.clone()).unwrap_or_default();
     Capacity {
-        seats: (all_seats * count(level.nominal_concurrency_shares)).div_ceil(all_shares),
+        seats: (all_seats * count(level.nominal_concurrency_shares)).div_ceil(all_shares.max(1)),
         queues: count(queuing.queues),
         hand_size: count(queuing.hand_size),
         queue_length: count(queuing.queue_length_limit),

@@ -42,7 +42,7 @@ impl Strategy for DaemonSet {
         self.status.clone_from(&old.status);
         let template = |set: &Self| set.spec.as_ref().map(|spec| spec.template.clone());
         let before: i64 = old.metadata.annotation(TEMPLATE_GENERATION).and_then(|text| text.parse().ok()).unwrap_or(0);
-        let generation = before + i64::from(template(self) != template(old));
+        let generation = before.wrapping_add(i64::from(template(self) != template(old)));
         let annotations = self.metadata.annotations.get_or_insert_default();
         annotations.insert(TEMPLATE_GENERATION.into(), generation.to_string());
     }

@@ -14,6 +14,7 @@ const DEFAULT_MODE: i32 = 0o644;
 /// In seconds. Source: `SetDefaults_ServiceAccountTokenProjection`.
 const DEFAULT_TOKEN_EXPIRATION: i64 = 60 * 60;
 const TOKEN_EXPIRATION_MIN: i64 = 10 * 60;
+const TOKEN_EXPIRATION_MAX: i64 = 1 << 32;
 /// Source: `supportedHostPathTypes`.
 const HOST_PATH_TYPES: [&str; 8] =
     ["", "BlockDevice", "CharDevice", "Directory", "DirectoryOrCreate", "File", "FileOrCreate", "Socket"];
@@ -188,6 +189,10 @@ fn validate_projected(volume: &Volume, field: Path<'_>, errors: &mut Errors) {
             let seconds = token.expiration_seconds.unwrap_or(DEFAULT_TOKEN_EXPIRATION);
             if seconds < TOKEN_EXPIRATION_MIN {
                 let detail = "may not specify a duration less than 10 minutes";
+                errors.invalid(item_field.child("serviceAccountToken").child("expirationSeconds"), seconds, detail);
+            }
+            if seconds > TOKEN_EXPIRATION_MAX {
+                let detail = "may not specify a duration larger than 2^32 seconds";
                 errors.invalid(item_field.child("serviceAccountToken").child("expirationSeconds"), seconds, detail);
             }
             match token.path.as_str() {

@@ -14,7 +14,7 @@ use crate::state::Cluster;
 
 fn load_percent(machine: &Machine) -> u32 {
     let running = machine.containers().filter(|container| container.state == ContainerState::Running);
-    let requested: u64 = running.map(|container| container.config.cpu_request_milli).sum();
+    let requested = running.map(|container| container.config.cpu_request_milli).fold(0, u64::saturating_add);
     (requested.saturating_mul(100) / machine.config().cpu_milli.max(1)).min(100) as u32
 }
 

@@ -45,7 +45,7 @@ fn empty_dir(worker: &PodWorker, machine: &Machine) -> Option<String> {
 
 fn whole_pod(worker: &PodWorker, machine: &Machine) -> Option<String> {
     let limits = worker.pod.spec.containers.iter().filter_map(|container| limit_of(container.resources.as_ref()));
-    let limit = limits.reduce(|all, one| Quantity::from_bytes(all.value() + one.value()))?;
+    let limit = limits.reduce(|all, one| Quantity::from_bytes(all.value().saturating_add(one.value())))?;
     let used = i64::try_from(disk_of(worker, machine)).unwrap_or(i64::MAX);
     let message = || format!("Pod ephemeral local storage usage exceeds the total limit of containers {limit}. ");
     (used > limit.value()).then(message)

@@ -39,7 +39,8 @@ pub fn rank(worker: &PodWorker, resource: Resource, machine: &Machine) -> Rank {
         return (false, priority, used);
     }
     let of = |container| amount(container, false, name).map_or(0, Quantity::value);
-    let requested: i64 = worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref())).sum();
+    let requests = worker.pod.spec.containers.iter().map(|container| of(container.resources.as_ref()));
+    let requested = requests.fold(0, i64::saturating_add);
     (used > requested, priority, used - requested)
 }
 

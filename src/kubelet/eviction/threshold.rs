@@ -147,7 +147,7 @@ impl Threshold {
     #[must_use]
     pub fn is_met(&self, seen: Observation, was_met: bool) -> bool {
         let more = self.reclaim.filter(|_| was_met).map_or(0, |reclaim| reclaim.of(seen.capacity));
-        seen.available < self.amount.of(seen.capacity) + more
+        seen.available < self.amount.of(seen.capacity).saturating_add(more)
     }
 }
 

@@ -5,12 +5,13 @@ use crate::image::executable::Flavour;
 
 /// A size such as `1.5G`. GNU rounds up; busybox always shows one decimal.
 pub(super) fn human_size(bytes: u64, is_gnu: bool) -> String {
-    let (mut unit, mut size) = (0, 1_u64);
-    while unit < 5 && bytes / size >= 1_024 {
+    let bytes = u128::from(bytes);
+    let (mut unit, mut size) = (0, 1_u128);
+    while bytes / size >= 1_024 {
         unit += 1;
         size <<= 10;
     }
-    let letter = ["", "K", "M", "G", "T", "P"][unit];
+    let letter = ["", "K", "M", "G", "T", "P", "E"][unit];
     if unit == 0 {
         return bytes.to_string();
     }
@@ -56,7 +57,7 @@ fn human_size_iec(bytes: u64) -> String {
         size <<= 10;
     }
     let letter = ["B", "Ki", "Mi", "Gi", "Ti", "Pi"][unit];
-    let tenths = bytes * 10 / size;
+    let tenths = u128::from(bytes) * 10 / u128::from(size);
     if tenths < 100 && unit > 0 {
         format!("{}.{}{letter}", tenths / 10, tenths % 10)
     } else {

@@ -59,7 +59,7 @@ pub fn df(context: &mut Context<'_, '_>) -> i32 {
     ]];
     for row in shown {
         let (total, used) = row.space.unwrap_or_default();
-        let percent = if total == 0 { 0 } else { (used * 100).div_ceil(total) };
+        let percent = if total == 0 { 0 } else { (u128::from(used) * 100).div_ceil(total.into()) };
         let free = total.saturating_sub(used);
         lines.push([row.device.into(), size(total), size(used), size(free), format!("{percent}%"), row.target]);
     }

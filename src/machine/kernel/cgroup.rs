@@ -81,9 +81,10 @@ impl Kernel<'_> {
         let mut text = format!("usage_usec {used}\nuser_usec {used}\nsystem_usec 0\n");
         if let Some(limit) = container.config.cpu_limit_milli.filter(|limit| *limit > 0) {
             // A busy thread is throttled for the part of each period beyond the quota.
-            let lost = CFS_PERIOD.saturating_sub(limit * CFS_PERIOD / 1_000).max(1);
+            let quota = limit.saturating_mul(CFS_PERIOD / 1_000);
+            let lost = CFS_PERIOD.saturating_sub(quota).max(1);
             let throttled = throttled_micros.div_ceil(lost);
-            let periods = throttled.max(used.div_ceil(limit * CFS_PERIOD / 1_000));
+            let periods = throttled.max(used.div_ceil(quota));
             text += &format!("nr_periods {periods}\nnr_throttled {throttled}\nthrottled_usec {throttled_micros}\n");
         }
         text

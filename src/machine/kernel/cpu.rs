@@ -67,7 +67,7 @@ impl CpuAccount {
 
     /// The part of `micros` during which the quota lets it run.
     fn within_quota(&self, micros: u64) -> u64 {
-        if self.quota == 0 { micros } else { micros * self.quota / 1_000 }
+        if self.quota == 0 { micros } else { micros.saturating_mul(self.quota) / 1_000 }
     }
 
     /// Ends a suspension for a signal. At most once per instant, or two processes that signal each other would run for free.

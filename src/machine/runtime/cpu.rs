@@ -16,6 +16,8 @@ use podlab_engine::SimTime;
 
 /// The weight of a container that requests nothing. Source: `MinShares` of `pkg/kubelet/cm`, 2 of 1024.
 const WEIGHT_MIN: u64 = 2;
+/// In millicores. Source: the kubelet's `MaxShares`, 262,144 shares of 1,024 to a core.
+const WEIGHT_MAX: u64 = 256_000;
 
 /// What was granted so far.
 #[derive(Clone, Debug, Default)]
@@ -64,7 +66,11 @@ impl Machine {
                     micros = micros.min(cpu_time(elapsed, limit));
                 }
                 (account.demanded, account.settled_at) = (account.demanded.max(demanded), now);
-                demands.push(Demand { id, micros, weight: container.config.cpu_request_milli.max(WEIGHT_MIN) });
+                demands.push(Demand {
+                    id,
+                    micros,
+                    weight: container.config.cpu_request_milli.clamp(WEIGHT_MIN, WEIGHT_MAX),
+                });
             }
         }
         let elapsed = now.since(self.cpu.settled_at).as_micros();

@@ -98,7 +98,7 @@ impl Router {
     /// Picks a backend by weight; the flag is true if it is valid.
     pub(super) fn backend(&self, request_number: usize) -> Option<(&BackendRef, bool)> {
         let all = &self.rule.backend_refs;
-        let total: u32 = all.iter().map(|one| one.weight).sum();
+        let total = all.iter().map(|one| one.weight).fold(0, u32::saturating_add);
         let mut bucket = u32::try_from(weight_bucket(request_number, total as usize)).unwrap_or_default();
         let index = all.iter().position(|one| {
             let is_selected = bucket < one.weight;

@@ -142,7 +142,7 @@ impl PodSummary {
     }
 
     fn count_restarts(&mut self, status: &ContainerStatus) {
-        self.restarts += status.restart_count;
+        self.restarts = self.restarts.wrapping_add(status.restart_count);
         let ended = status.last_state.as_ref().and_then(|state| state.terminated.as_ref()?.finished_at.clone());
         let is_later = |ended: &Time| self.last_restart.as_ref().is_none_or(|last| last.0 < ended.0);
         if let Some(ended) = ended.filter(is_later) {

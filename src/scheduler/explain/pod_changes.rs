@@ -109,7 +109,7 @@ impl FitCheck<'_> {
             if with(MAX_SKEW).is_empty() {
                 return None;
             }
-            let skew = (one.max_skew + 1..=MAX_SKEW).find(|skew| !with(*skew).is_empty())?;
+            let skew = (one.max_skew.saturating_add(1)..=MAX_SKEW).find(|skew| !with(*skew).is_empty())?;
             Some(Counterfactual::MaxSkewAtLeast { key: one.topology_key.clone(), skew, nodes: with(skew) })
         });
         tried.collect()

@@ -55,7 +55,7 @@ impl Score for ImageLocality {
         let Some(wanted) = state.read::<Wanted>() else { return 0 };
         let is_here = |name: &str| node.images.iter().any(|(held, _)| &**held == name);
         let here = wanted.images.iter().filter(|(name, _)| is_here(name));
-        share(here.map(|(_, counts)| counts).sum(), wanted.containers)
+        share(here.map(|(_, counts)| *counts).fold(0, i64::wrapping_add), wanted.containers)
     }
 
     fn is_absolute(&self) -> bool {
@@ -71,7 +71,7 @@ impl Bulk for ImageLocality {
             .map(|image| (image, scaled(image, snapshot.len())))
             .collect();
         let containers = containers(context.pod);
-        let all: i64 = wanted.iter().map(|(_, counts)| counts).sum();
+        let all = wanted.iter().map(|(_, counts)| *counts).fold(0, i64::wrapping_add);
         let highest = share(all, containers);
         if highest == 0 {
             return;
@@ -80,7 +80,7 @@ impl Bulk for ImageLocality {
         for (total, node_index) in totals.iter_mut().zip(feasible) {
             let slot = snapshot.slot_at(*node_index);
             let here = wanted.iter().filter(|(image, _)| image.is_on(slot));
-            let score = match here.map(|(_, counts)| counts).sum::<i64>() {
+            let score = match here.map(|(_, counts)| *counts).fold(0, i64::wrapping_add) {
                 0 => 0,
                 sum if sum == all => highest,
                 sum => share(sum, containers),

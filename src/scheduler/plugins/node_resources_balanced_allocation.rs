@@ -45,8 +45,8 @@ impl Score for NodeResourcesBalancedAllocation {
 fn balance(node: &NodeInfo, milli_cpu: i64, memory: i64) -> i64 {
     let fraction =
         |allocatable: i64, requested: i64| (allocatable != 0).then(|| (requested as f64 / allocatable as f64).min(1.0));
-    let cpu = fraction(node.allocatable.milli_cpu, node.requested.milli_cpu + milli_cpu);
-    let memory = fraction(node.allocatable.memory, node.requested.memory + memory);
+    let cpu = fraction(node.allocatable.milli_cpu, node.requested.milli_cpu.wrapping_add(milli_cpu));
+    let memory = fraction(node.allocatable.memory, node.requested.memory.wrapping_add(memory));
     let deviation = match (cpu, memory) {
         (Some(cpu), Some(memory)) => ((cpu - memory) / 2.0).abs(),
         _ => 0.0,

@@ -65,7 +65,7 @@ fn use_of(node: &NodeInfo, key: &str) -> Option<Quantity> {
 
 fn free(used: Option<i64>, capacity: i64) -> Option<i64> {
     let used = used.filter(|_| capacity > 0)?;
-    Some((capacity - used).clamp(0, capacity) * 100 / capacity)
+    Some(capacity.saturating_sub(used).clamp(0, capacity).saturating_mul(100) / capacity)
 }
 
 #[cfg(test)]

@@ -60,13 +60,14 @@ impl ScoringStrategy {
         }
     }
 
+    /// From about 80 PiB on, the products wrap around, as in Go.
     fn of_resource(&self, requested: i64, capacity: i64) -> i64 {
         match &self.kind {
             Strategy::LeastAllocated if requested > capacity => 0,
-            Strategy::LeastAllocated => (capacity - requested) * MAX_SCORE / capacity,
-            Strategy::MostAllocated => requested.min(capacity) * MAX_SCORE / capacity,
+            Strategy::LeastAllocated => capacity.wrapping_sub(requested).wrapping_mul(MAX_SCORE) / capacity,
+            Strategy::MostAllocated => requested.min(capacity).wrapping_mul(MAX_SCORE) / capacity,
             Strategy::RequestedToCapacityRatio(points) => {
-                let used = if requested > capacity { 100 } else { requested * 100 / capacity };
+                let used = if requested > capacity { 100 } else { requested.wrapping_mul(100) / capacity };
                 curve(points, used)
             }
         }
@@ -79,11 +80,11 @@ fn amounts(resource: &str, pod: &PodInfo, node: &NodeInfo) -> (i64, i64) {
     let capacity = node.allocatable.amount(resource);
     let (own, wanted) = (&node.non_zero, &pod.demand.non_zero);
     match resource {
-        "cpu" => (capacity, own.milli_cpu + wanted.milli_cpu),
-        "memory" => (capacity, own.memory + wanted.memory),
+        "cpu" => (capacity, own.milli_cpu.wrapping_add(wanted.milli_cpu)),
+        "memory" => (capacity, own.memory.wrapping_add(wanted.memory)),
         _ => match pod.demand.requests.amount(resource) {
             0 if resource != "ephemeral-storage" => (0, 0),
-            amount => (capacity, node.requested.amount(resource) + amount),
+            amount => (capacity, node.requested.amount(resource).wrapping_add(amount)),
         },
     }
 }

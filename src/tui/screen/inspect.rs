@@ -90,7 +90,7 @@ fn state(context: &ScreenContext<'_>, container: &ContainerInspection, width: us
 }
 
 fn mebibytes(bytes: u64) -> String {
-    let tenths = bytes * 10 / (1 << 20);
+    let tenths = u128::from(bytes) * 10 / (1 << 20);
     if tenths < 100 { format!("{}.{}Mi", tenths / 10, tenths % 10) } else { format!("{}Mi", tenths / 10) }
 }
 

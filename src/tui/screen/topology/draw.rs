@@ -183,11 +183,11 @@ fn resources(context: &ScreenContext<'_>, node_box: &NodeBox<'_>, line: Rect, bu
     let Some(status) = node.and_then(|node| node.status.as_ref()) else { return };
     let has = Resources::of(status.allocatable.as_ref());
     let live = node_box.pods.iter().filter(|pod| !pod.is_terminal());
-    let (mut cpu, mut memory) = (0, 0);
-    for requests in live.map(|pod| pod_requests(&pod.spec)) {
-        cpu += requests.milli_cpu;
-        memory += requests.memory;
+    let mut requested = Resources::default();
+    for pod in live {
+        requested.add(&pod_requests(&pod.spec));
     }
+    let Resources { milli_cpu: cpu, memory, .. } = requested;
     let amount = |value: i64| u64::try_from(value).unwrap_or(0);
     let short = format!("{}/{}", cores(cpu), cores(has.milli_cpu));
     let bar = usize::from(line.width).saturating_sub(2 * 4 + text::width(&short) + 3) / 2;
