@@ -95,9 +95,14 @@ impl TableWriter {
 /// A cell is one line: what follows a break is cut and shown as `...`.
 fn first_line(cell: &str) -> String {
     match cell.split_once(['\n', '\r', '\u{c}']) {
-        Some((first, _)) => format!("{first}..."),
-        None => cell.to_owned(),
+        Some((first, _)) => escape_terminal(first) + "...",
+        None => escape_terminal(cell),
     }
+}
+
+/// Shows the two characters with which a text could rewrite the terminal. Source: `printers.EscapeTerminal` in `cli-runtime`.
+pub(crate) fn escape_terminal(text: &str) -> String {
+    text.replace('\u{1b}', "^[").replace('\r', "\\r")
 }
 
 #[cfg(test)]

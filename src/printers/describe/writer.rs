@@ -6,7 +6,7 @@ use std::fmt::{Display, Write};
 use super::event::event_line;
 use super::related::Related;
 use crate::date;
-use crate::tabwriter::{Spacing, align};
+use crate::tabwriter::{Spacing, align, escape_terminal};
 use podlab_engine::SimTime;
 use podlab_model::core::{Taint, Toleration};
 use podlab_model::{Meta, Object, metav1};
@@ -28,7 +28,7 @@ impl DescribeWriter {
 
     /// The text with its columns aligned.
     pub(super) fn finish(self) -> String {
-        align(&self.raw, Spacing::DESCRIBE)
+        align(&escape_terminal(&self.raw), Spacing::DESCRIBE)
     }
 
     /// The text with its tabs.
