@@ -29,6 +29,8 @@ const COLUMNS: [Words; 6] = [
 ];
 
 fn escaped(text: &str) -> String {
+    // HTML has no use for control characters, and `podlab grade -o html` may print the page to a terminal.
+    let text = text.replace(char::is_control, " ");
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 

@@ -6,8 +6,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use unicode_width::UnicodeWidthStr;
+
 use podlab_engine::SimDuration;
-use podlab_printers::tabwriter::{self, Spacing};
+use podlab_printers::tabwriter::Spacing;
 use podlab_scenario::{Language, Scenario, catalog};
 use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_session::grade::{GoalGrade, Grade, to_csv};
@@ -132,7 +134,8 @@ fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Grade + Sync) -> Vec<G
 }
 
 fn table(grades: &[Grade]) -> String {
-    let mut text = "PERSON\tLESSON\tPOINTS\tLAST GOAL\tHINTS\tWRONG\tCOMMANDS\tNOTES\n".to_owned();
+    let header = ["PERSON", "LESSON", "POINTS", "LAST GOAL", "HINTS", "WRONG", "COMMANDS", "NOTES"];
+    let mut rows = vec![header.map(str::to_owned)];
     for grade in grades {
         let sum = |count: fn(&GoalGrade) -> usize| grade.goals.iter().map(count).sum::<usize>().to_string();
         let last = grade.goals.iter().filter_map(|goal| goal.reached_seconds).max();
@@ -146,7 +149,23 @@ fn table(grades: &[Grade]) -> String {
             sum(|goal| goal.commands.len()),
             grade.remarks(),
         ];
-        text += &(cells.map(|cell| cell.replace(char::is_control, " ")).join("\t") + "\n");
+        rows.push(cells.map(|cell| cell.replace(char::is_control, " ")));
     }
-    tabwriter::align(&text, Spacing::TABLE).lines().flat_map(|line| [line.trim_end(), "\n"]).collect()
+    align(&rows)
+}
+
+/// Unlike kubectl's tables, it counts the cells of a terminal: a Chinese character takes two.
+fn align<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
+    let widths: [usize; COLUMNS] = std::array::from_fn(|column| {
+        let widest = rows.iter().map(|row| row[column].width()).fold(0, usize::max);
+        widest + Spacing::TABLE.padding
+    });
+
+    let mut text = String::new();
+    for row in rows {
+        let padded = row.iter().zip(widths).map(|(cell, width)| cell.clone() + &" ".repeat(width - cell.width()));
+        text += padded.collect::<String>().trim_end();
+        text.push('\n');
+    }
+    text
 }

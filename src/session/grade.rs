@@ -201,11 +201,11 @@ fn commands(input: &Input, typed: &mut Vec<u8>) -> Vec<String> {
     }
 }
 
-/// One row for each person and goal.
+/// One row for each person and goal. It begins with a byte order mark, without which Excel does not read it as UTF-8.
 #[must_use]
 pub fn to_csv(grades: &[Grade]) -> String {
     const COLUMNS: &str = "person,lesson,solved,points,points_max,step,goal,result,reached_seconds,hints,questions,questions_right,wrong_answers,commands,notes,file";
-    let mut writer = csv::Writer::from_writer(format!("{COLUMNS}\n").into_bytes());
+    let mut writer = csv::Writer::from_writer(format!("\u{feff}{COLUMNS}\n").into_bytes());
     for grade in grades {
         let before: [&dyn ToString; 5] =
             [&grade.person, &grade.lesson, &grade.solved, &grade.points, &grade.points_max];
