@@ -10,21 +10,30 @@ use anyhow::Context;
 use podlab_engine::SimDuration;
 use podlab_scenario::catalog;
 use podlab_session::workspace::{self, Reading};
-use podlab_session::{Input, Session, quoted};
+use podlab_session::{Input, Session, StreamName, quoted};
 
 use super::args;
 use super::failure::Failure;
 use super::files::read_text;
 use super::sources;
 
+#[expect(deprecated, reason = "the released path has to resolve")]
+pub use super::compat::kubectl;
+
 /// A command that goes on for ever (`get -w`, `logs -f`) is ended after this much simulated time.
 const COMMAND_TIME_MAX: SimDuration = SimDuration::from_secs(300);
 
+/// Whether the command prints stored data, not text for people, into a file or a pipe. Such output has to stay as it is.
+pub(super) fn redirects_data(args: &args::Kubectl) -> bool {
+    let asks_for_data = |word: &String| {
+        matches!(word.as_str(), "exec" | "logs" | "attach")
+            || ["jsonpath", "template", "--raw"].iter().any(|format| word.contains(format))
+    };
+    !std::io::stdout().is_terminal() && args.line.iter().any(asks_for_data)
+}
+
 /// Runs one command; its exit code is the command's.
-///
-/// # Errors
-/// When there is no such scenario or the cluster cannot be built.
-pub fn kubectl(args: &args::Kubectl, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(super) fn run(args: &args::Kubectl, out: &mut dyn Write, err: &mut dyn Write) -> Result<u8, Failure> {
     let scenario =
         args.scenario.as_deref().map_or_else(|| catalog::sandbox().map_err(Failure::input), sources::scenario)?;
     let mut session = Session::open(scenario, args.seed).map_err(Failure::input)?;
@@ -39,7 +48,16 @@ pub fn kubectl(args: &args::Kubectl, out: &mut dyn Write) -> Result<u8, Failure>
     let Some(running) = session.cluster().invocation(invocation) else {
         return Err(Failure::NotMet("the command did not start".into()));
     };
-    out.write_all(running.output().as_bytes())?;
+    for (stream, text) in running.output_by_stream() {
+        match stream {
+            StreamName::Stdout => out.write_all(text.as_bytes())?,
+            StreamName::Stderr => {
+                // Both may go to one terminal, and have to stay in order there.
+                out.flush()?;
+                err.write_all(text.as_bytes())?;
+            }
+        }
+    }
     if running.editing().is_some() {
         return Err(Failure::input("`edit` needs the app: podlab play"));
     }

@@ -8,7 +8,7 @@ use podlab_client::{Incoming, Timer};
 use podlab_engine::{CauseId, SimTime};
 use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::ssh::SshRequest;
-use podlab_kubectl::{Defaults, Invocation, Reply, Step, Workspace};
+use podlab_kubectl::{Defaults, Invocation, Reply, Step, StreamName, Workspace};
 use podlab_kubelet::{StreamId, StreamInput};
 
 use crate::actor::ActorId;
@@ -51,6 +51,8 @@ pub struct RunningInvocation {
     program: Invocation,
     request_ids: BTreeMap<CallId, u64>,
     output: String,
+    /// Where in `output` each run of one stream begins.
+    stream_starts: Vec<(StreamName, usize)>,
     editing: Option<String>,
     exit_code: Option<i32>,
     /// The exec or attach call that owns the terminal.
@@ -74,6 +76,19 @@ impl RunningInvocation {
     #[must_use]
     pub fn output(&self) -> &str {
         &self.output
+    }
+
+    /// The output so far, in pieces that each went to one stream.
+    pub fn output_by_stream(&self) -> impl Iterator<Item = (StreamName, &str)> {
+        let ends = self.stream_starts.iter().skip(1).map(|(_, start)| *start).chain([self.output.len()]);
+        self.stream_starts.iter().zip(ends).map(|((stream, start), end)| (*stream, &self.output[*start..end]))
+    }
+
+    fn print(&mut self, stream: StreamName, text: &str) {
+        if self.stream_starts.last().is_none_or(|(last, _)| *last != stream) {
+            self.stream_starts.push((stream, self.output.len()));
+        }
+        self.output.push_str(text);
     }
 
     /// The text to open in an editor, while kubectl waits for one.
@@ -128,6 +143,7 @@ impl Cluster {
             program,
             request_ids: BTreeMap::new(),
             output: String::new(),
+            stream_starts: Vec::new(),
             editing: None,
             exit_code: None,
             foreground: None,
@@ -180,7 +196,7 @@ impl Cluster {
             let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
             let (actor, cause) = (running.actor, running.cause);
             match step {
-                Step::Output { text, .. } => running.output.push_str(&text),
+                Step::Output { stream, text } => running.print(stream, &text),
                 Step::Kubeconfig(config) if number < SCRIPTED_INVOCATIONS => self.kubectl.config = config,
                 Step::Kubeconfig(config) => {
                     Arc::make_mut(&mut self.kubectl.config).set_namespace(&config.current().namespace)

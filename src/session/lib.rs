@@ -60,6 +60,7 @@ pub use podlab_cluster::{Cluster, ComponentName, ControlPlaneNode, Fault, Input,
 pub use podlab_controllers::replicaset::ranking::DeletionCriterion;
 pub use podlab_controllers::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 pub use podlab_etcd::raft::Payload;
+pub use podlab_kubectl::StreamName;
 pub use podlab_kubectl::completion::complete;
 pub use podlab_kubectl::ssh::is_ssh;
 pub use podlab_kubectl::words::{commands, quoted};

@@ -1,0 +1,104 @@
+//! What the program prints is text: a stranger's scenario cannot command the terminal, and errors go to standard error.
+
+use std::fs;
+use std::path::Path;
+use std::process::{Command, Output};
+use std::sync::Arc;
+
+use podlab::scenario::load;
+use podlab::session::Session;
+
+use crate::app::podlab;
+use crate::shipped::program;
+
+/// Every text sets the window's title, rings the bell and clears the screen, with ESC and with the one-character form.
+const HOSTILE: &str = r#"apiVersion: podlab.dev/v1
+kind: Scenario
+metadata: {name: hostile}
+spec:
+  title: &text "a\e]0;title\a\x9b2J\rb"
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 1}]}
+  settle: 5s
+  manifests:
+  - {apiVersion: v1, kind: ConfigMap, metadata: {name: odd, annotations: {note: *text}}, data: {text: *text}}
+  - {apiVersion: v1, kind: Event, metadata: {name: odd}, involvedObject: {kind: Pod, namespace: default, name: a}, message: *text}
+  steps:
+  - {say: *text, goal: {title: *text, expr: "exists('Secret', 'default', 'x')"}}
+"#;
+
+fn run(folder: &Path, line: &str) -> Output {
+    Command::new(program()).args(line.split(' ')).current_dir(folder).env("PODLAB_DATA", folder).output().unwrap()
+}
+
+fn write_attempt(path: &Path, scenario: &str) {
+    let session = Session::open(Arc::new(load("lesson.yaml", scenario).unwrap()), 1).unwrap();
+    fs::write(path, session.attempt_text()).unwrap();
+}
+
+#[test]
+fn no_command_passes_the_escape_sequences_of_a_scenario_on() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("hostile.yaml"), HOSTILE).unwrap();
+    fs::write(folder.path().join("broken.yaml"), HOSTILE.replace("settle:", r#""\e]0;title\a":"#)).unwrap();
+    write_attempt(&folder.path().join("a.jsonl"), HOSTILE);
+
+    for line in [
+        "run hostile.yaml --until 1s",
+        "run hostile.yaml --until 1s -o json",
+        "run broken.yaml",
+        "lint broken.yaml",
+        "kubectl --in hostile.yaml -- describe configmap odd",
+        "kubectl --in hostile.yaml -- get events",
+        "kubectl --in hostile.yaml -- get configmap odd -o custom-columns=TEXT:.data.text",
+        "grade a.jsonl -o html",
+        "grade a.jsonl -o json",
+    ] {
+        let (_, printed) = podlab(folder.path(), line);
+        assert!(printed.contains("]0;title"), "podlab {line}: {printed}");
+        assert!(!printed.contains(|sign: char| sign.is_control() && sign != '\n'), "podlab {line}: {printed:?}");
+    }
+}
+
+#[test]
+fn json_keeps_its_meaning_and_redirected_data_its_bytes() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("hostile.yaml"), HOSTILE).unwrap();
+    let text = "a\u{1b}]0;title\u{7}\u{9b}2J\rb";
+
+    let json = run(folder.path(), "kubectl --in hostile.yaml -- get configmap odd -o json").stdout;
+    assert_eq!(serde_json::from_slice::<serde_json::Value>(&json).unwrap()["data"]["text"], text);
+
+    let data = run(folder.path(), "kubectl --in hostile.yaml -- get configmap odd -o jsonpath={.data.text}").stdout;
+    assert_eq!(data, text.as_bytes());
+}
+
+#[test]
+fn kubectl_writes_its_errors_to_standard_error() {
+    let folder = tempfile::tempdir().unwrap();
+    let output = run(folder.path(), "kubectl --in hello-pod -- get namespace default absent -o name");
+
+    assert_eq!(String::from_utf8(output.stdout).unwrap(), "namespace/default\n");
+    assert_eq!(
+        String::from_utf8(output.stderr).unwrap(),
+        "Error from server (NotFound): namespaces \"absent\" not found\n"
+    );
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn grades_show_chinese_names_in_a_terminal_and_in_excel() {
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["ada.jsonl", "歐陽小明.jsonl"] {
+        write_attempt(&folder.path().join(name), include_str!("classroom/lesson.yaml"));
+    }
+
+    assert_eq!(
+        podlab(folder.path(), "grade .").1,
+        "\
+PERSON     LESSON   POINTS   LAST GOAL   HINTS   WRONG   COMMANDS   NOTES
+ada        flag     0/1      -           0       0       0
+歐陽小明   flag     0/1      -           0       0       0
+"
+    );
+    assert!(podlab(folder.path(), "grade . -o csv").1.starts_with("\u{feff}person,"));
+}
