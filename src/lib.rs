@@ -37,6 +37,7 @@
 //! | [`session`] | the façade: one learner, one cluster, one journal |
 //! | [`classroom`] | a class: its state, its protocol, the clients of seats and teacher |
 //! | [`tui`] [`wire`] [`class_server`] [`cli`] | faces: the app, the Kubernetes API over HTTPS, a class over HTTPS, the arguments and the real terminal |
+//! | `fuzz` | seeded sessions in the app that look for bugs of podlab; only `cli` uses it |
 //! | `web/`, beside `src/` | the app as WebAssembly, and its page; of the faces it uses only `tui` |
 //!
 //! # Where to add what

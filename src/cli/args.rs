@@ -85,6 +85,10 @@ pub enum Command {
     Fidelity(List),
     /// Measure: nodes and Pods from apply to all Running
     Bench(Bench),
+    /// Look for bugs of podlab: play random commands, faults and keys
+    Fuzz(super::fuzz::FuzzArgs),
+    #[command(hide = true)]
+    FuzzWorker,
     /// Print the manual page: podlab man | man -l -
     Man,
     /// Print the completion script of a shell

@@ -11,13 +11,16 @@ pub mod attempt_file;
 pub mod attempt_folder;
 pub mod bench;
 pub mod class;
+mod compat;
 pub mod completions;
 pub mod environment;
+mod escaping_writer;
 pub mod event_loop;
 pub mod explain;
 pub mod failure;
 pub mod fidelity;
 pub mod files;
+mod fuzz;
 pub mod grade;
 mod grade_process;
 pub mod images;
@@ -55,6 +58,7 @@ use std::path::PathBuf;
 use clap::{CommandFactory, Parser};
 
 use args::{Arguments, Command};
+use escaping_writer::EscapingWriter;
 use failure::Failure;
 
 /// Exit code for a goal that was not reached or a check that failed.
@@ -64,11 +68,12 @@ pub const BAD_INPUT: u8 = 2;
 
 /// Runs the program; returns its exit code.
 pub fn main(arguments: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
+    let err = &mut EscapingWriter(err);
     let parsed = match parse(&arguments.into_iter().collect::<Vec<_>>()) {
         Ok(parsed) => parsed,
         Err(error) => return show_usage(&error, out, err),
     };
-    match dispatch(parsed, out) {
+    match dispatch(parsed, out, err) {
         Ok(code) => code,
         // The reader has closed the pipe: `podlab run … | head`.
         Err(Failure::Io(error)) if error.kind() == std::io::ErrorKind::BrokenPipe => 0,
@@ -103,7 +108,8 @@ fn show_usage(error: &clap::Error, out: &mut dyn Write, err: &mut dyn Write) -> 
     0
 }
 
-fn dispatch(arguments: Arguments, out: &mut dyn Write) -> Result<u8, Failure> {
+fn dispatch(arguments: Arguments, raw_out: &mut dyn Write, err: &mut dyn Write) -> Result<u8, Failure> {
+    let out = &mut EscapingWriter(raw_out);
     let language = arguments.lang;
     match arguments.command {
         None => play::home(arguments.folder.as_slice(), language),
@@ -129,7 +135,8 @@ fn dispatch(arguments: Arguments, out: &mut dyn Write) -> Result<u8, Failure> {
             out.write_all(podlab_scenario::schema::schema().as_bytes())?;
             Ok(0)
         }
-        Some(Command::Kubectl(args)) => kubectl::kubectl(&args, out),
+        Some(Command::Kubectl(args)) if kubectl::redirects_data(&args) => kubectl::run(&args, raw_out, err),
+        Some(Command::Kubectl(args)) => kubectl::run(&args, out, err),
         Some(Command::Trace(args)) => trace::trace(&args, out),
         Some(Command::Proxies(args)) => proxies::proxies(&args, out),
         Some(Command::Serve(args)) => serve::serve(&args, out),
@@ -137,6 +144,8 @@ fn dispatch(arguments: Arguments, out: &mut dyn Write) -> Result<u8, Failure> {
         Some(Command::Sh(args)) => sh::sh(&args, out),
         Some(Command::Fidelity(args)) => fidelity::fidelity(&args, out),
         Some(Command::Bench(args)) => bench::bench(&args, out),
+        Some(Command::Fuzz(args)) => fuzz::fuzz(&args, out),
+        Some(Command::FuzzWorker) => fuzz::worker::fuzz_worker(out),
         Some(Command::Man) => Ok(man::man(out).map(|()| 0)?),
         Some(Command::Completions { shell }) => {
             completions::completions(shell, out);

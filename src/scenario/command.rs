@@ -168,7 +168,10 @@ fn duration(text: &str) -> Result<SimDuration, String> {
 }
 
 /// Replaces each `$(pod REFERENCE)` of a kubectl line with the name that `find` gives.
-pub(super) fn expand_pods(line: &str, find: impl Fn(&str) -> Result<String, String>) -> Result<String, String> {
+///
+/// # Errors
+/// That of `find`, or a `$(pod` that is not closed.
+pub fn expand_pods(line: &str, find: impl Fn(&str) -> Result<String, String>) -> Result<String, String> {
     let mut pieces = line.split("$(pod ");
     let first = pieces.next().unwrap_or_default().to_owned();
     pieces.try_fold(first, |expanded, piece| {

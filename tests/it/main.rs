@@ -17,6 +17,8 @@ mod assessment;
 mod attempt;
 /// The tools for authors of lessons.
 mod authoring;
+/// Commands that once ended podlab itself.
+mod breaking;
 /// The WebAssembly module in Node, the page in Chromium, and `podlab web`.
 mod browser;
 mod classroom;
@@ -29,8 +31,10 @@ mod controllers;
 mod deletion;
 /// `etcdctl`, with and without quorum.
 mod etcdctl;
-/// How the work of the simulation grows with the cluster.
 mod fast_start;
+/// `podlab fuzz`, and the seeds that run with every test.
+mod fuzz;
+/// How the work of the simulation grows with the cluster.
 mod growth;
 /// Failures of control-plane nodes.
 mod ha;
@@ -54,6 +58,8 @@ mod metrics;
 mod network;
 /// One node: a kubelet, its machine and its volumes, against a fake API server.
 mod node;
+/// What the program prints: streams, escape sequences, tables.
+mod output;
 /// Owners, orphans and the garbage collector.
 mod ownership;
 /// Commands, links and lists in the documentation.

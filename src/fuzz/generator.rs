@@ -1,0 +1,178 @@
+//! Draws the steps of a seed.
+
+use std::collections::VecDeque;
+
+use podlab_engine::{Seed, SimDuration, Stream};
+use podlab_model::Kind;
+use podlab_scenario::learning_path;
+use podlab_scenario::{Command, Scenario, catalog, draw};
+use podlab_session::Cluster;
+
+use crate::choice::Choose;
+use crate::numbers;
+use crate::step::Step;
+use crate::template::{self, Section};
+
+/// How often a trial draws. A draw is one step or a few.
+const DRAWS: u64 = 16;
+/// Waits in the lesson's own solutions are cut to this.
+const SOLUTION_WAIT_MAX: SimDuration = SimDuration::from_secs(10);
+const KEY_NAMES: &str = "enter enter enter esc esc tab tab space up down down down left right pgup pgdn home end backspace \
+                         ctrl-c ctrl-d ctrl-o w w w d y l s e x x t g n f r h m [ ] { } . , / : ; ? 0 1 2 3 4 5 6 7 8 9 \
+                         a b c i j k o p u v z A B C D E F G L N P S T U V W X 容";
+const SCREEN_SIZES: [[u16; 2]; 6] = [[80, 24], [80, 24], [100, 30], [120, 36], [60, 16], [20, 6]];
+
+/// The name of the scenario that a seed plays, unless one is given: every lesson in turn, then the sandbox, an exam and a night.
+#[must_use]
+pub fn lesson_of_seed(seed: u64) -> String {
+    let count = catalog::FILES.len() as u64 + 3;
+    let round = seed / count;
+
+    match catalog::FILES.get((seed % count) as usize) {
+        Some((file, _)) => file.trim_start_matches("scenarios/").trim_end_matches(".yaml").to_owned(),
+        None if seed % count == count - 1 => "sandbox".to_owned(),
+        None if seed % count == count - 2 => draw::night_name(round + 1),
+        None => {
+            let paths = learning_path::all();
+            draw::exam_name(&paths[(round % paths.len() as u64) as usize], round + 1)
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+enum Draw {
+    Line(Section),
+    /// The next commands of one of the lesson's solutions or wrong answers.
+    Solution,
+    /// An object of `assets/fuzz/objects.yaml`, mostly with an extreme number.
+    NewObject,
+    /// An extreme number in an object that exists.
+    Patch,
+    Keys,
+    Rewind,
+    Wait,
+}
+
+/// What a trial draws from; an entry that stands twice comes twice as often. Trials of different kinds go deeper than a mixture
+/// of everything would, and only a trial that does no lasting harm can be asked to recover.
+const MIXTURES: [&[Draw]; 5] = {
+    use Draw::{Keys, Line, NewObject, Patch, Rewind, Solution, Wait};
+    use Section::{Destructive, Faults, Reading, Routine};
+    [
+        &[Line(Faults), Line(Faults), Line(Faults), Line(Routine), Line(Reading), Rewind, Wait, Wait],
+        &[Line(Destructive), Line(Destructive), Line(Destructive), Line(Routine), Line(Faults), Solution, Keys, Wait],
+        &[NewObject, NewObject, NewObject, NewObject, Patch, Patch, Line(Reading), Line(Routine), Keys],
+        &[Patch, Patch, Patch, Patch, NewObject, Line(Routine), Line(Routine), Line(Reading), Keys],
+        &[Keys, Keys, Solution, Solution, Line(Destructive), Line(Faults), NewObject, Patch, Rewind, Wait],
+    ]
+};
+
+pub(crate) struct Generator {
+    random: Stream,
+    mixture: &'static [Draw],
+    draws_left: u64,
+    solution: VecDeque<Command>,
+    queue: VecDeque<Step>,
+}
+
+impl Generator {
+    pub(crate) fn new(scenario: &Scenario, seed: u64) -> Self {
+        let mut random = Seed(seed).stream("fuzz");
+        let mixture = *random.pick(&MIXTURES);
+
+        let spec = scenario.spec();
+        let solutions = spec.solutions.iter().map(|solution| &solution.run);
+        let scripts: Vec<_> = solutions.chain(spec.wrong.iter().map(|wrong| &wrong.run)).collect();
+        let lines = random.choose(&scripts).into_iter().flat_map(|script| script.iter());
+        // A `--do` file has no way to write a command of several lines.
+        let is_one_line = |command: &Command| !matches!(command, Command::Kubectl(line) if line.contains('\n'));
+        let solution = lines.filter_map(|line| Command::parse(line).ok()).filter(is_one_line).collect();
+
+        Self { random, mixture, draws_left: DRAWS, solution, queue: VecDeque::new() }
+    }
+
+    pub(crate) fn next_step(&mut self, cluster: &Cluster) -> Option<Step> {
+        while self.queue.is_empty() && self.draws_left > 0 {
+            self.draws_left -= 1;
+            self.draw(cluster);
+        }
+        self.queue.pop_front()
+    }
+
+    fn draw(&mut self, cluster: &Cluster) {
+        match *self.random.pick(self.mixture) {
+            Draw::Line(section) => {
+                let command = template::draw(section, cluster, &mut self.random);
+                self.queue.extend(command.map(Step::Command));
+            }
+            Draw::Solution => self.draw_solution(),
+            Draw::NewObject => self.draw_new_object(),
+            Draw::Patch => self.draw_patch(cluster),
+            Draw::Keys => self.draw_keys(),
+            Draw::Rewind => self.queue.push_back(Step::Rewind(SimDuration::from_millis(self.random.below(20_000)))),
+            Draw::Wait => {
+                // The longest lets a node be declared lost.
+                let seconds = *self.random.pick(&[1, 1, 2, 5, 12, 20, 55]);
+                self.wait(SimDuration::from_secs(seconds));
+            }
+        }
+    }
+
+    fn draw_solution(&mut self) {
+        self.queue.push_back(Step::Command(Command::Next));
+
+        let count = self.solution.len().min(3);
+        for command in self.solution.drain(..count) {
+            self.queue.push_back(Step::Command(match command {
+                Command::Wait(span) => Command::Wait(span.min(SOLUTION_WAIT_MAX)),
+                Command::WaitGoal(span) => Command::WaitGoal(span.min(SOLUTION_WAIT_MAX)),
+                other => other,
+            }));
+        }
+    }
+
+    fn draw_new_object(&mut self) {
+        let object = numbers::new_object(&mut self.random);
+        let write = Command::Write { name: "fuzz.json".to_owned(), text: format!("{object}\n") };
+        self.queue.push_back(Step::Command(write));
+
+        let verb = *self.random.pick(&["apply", "apply", "apply --server-side --force-conflicts"]);
+        self.kubectl(format!("{verb} -f fuzz.json"));
+        self.wait(SimDuration::from_secs(2));
+        let verb = *self.random.pick(&["describe", "get -o wide"]);
+        self.kubectl(format!("{verb} -f fuzz.json"));
+    }
+
+    fn draw_patch(&mut self, cluster: &Cluster) {
+        // Kinds are chosen by their numeric fields, or else Pods and workloads would be as rare as Roles.
+        let kinds = Kind::all().filter(|kind| cluster.count_of(*kind) > 0);
+        let weighted: Vec<Kind> = kinds.flat_map(|kind| std::iter::repeat_n(kind, numbers::weight(kind))).collect();
+        let Some(kind) = self.random.choose(&weighted) else { return };
+        let objects = cluster.objects(*kind);
+        let Some(object) = self.random.choose(&objects) else { return };
+
+        let reference = template::reference(object);
+        let patch = numbers::patch(object, &mut self.random);
+        self.kubectl(format!("patch {reference} {patch}"));
+        self.wait(SimDuration::from_secs(1));
+        let verb = *self.random.pick(&["describe", "get -o wide"]);
+        self.kubectl(format!("{verb} {reference}"));
+    }
+
+    fn draw_keys(&mut self) {
+        let all: Vec<&str> = KEY_NAMES.split_whitespace().collect();
+        let [columns, rows] = *self.random.pick(&SCREEN_SIZES);
+        let count = 3 + self.random.below(10);
+
+        let names = (0..count).map(|_| (*self.random.pick(&all)).to_owned()).collect();
+        self.queue.push_back(Step::Keys { columns, rows, names });
+    }
+
+    fn kubectl(&mut self, line: String) {
+        self.queue.push_back(Step::Command(Command::Kubectl(line)));
+    }
+
+    fn wait(&mut self, span: SimDuration) {
+        self.queue.push_back(Step::Command(Command::Wait(span)));
+    }
+}

@@ -1,0 +1,111 @@
+//! The steps of a trial, and their text: a `--do` file with two more commands, `keys` and `rewind`.
+
+use std::fmt;
+
+use podlab_engine::SimDuration;
+use podlab_scenario::{Command, CommandError, fault_syntax};
+use podlab_tui::screenshot::Keys;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Step {
+    Command(Command),
+    /// `keys 80x24 g down w`: key presses in a terminal of that size. The names are those of `podlab shot`.
+    Keys {
+        columns: u16,
+        rows: u16,
+        names: Vec<String>,
+    },
+    /// `rewind 10s`
+    Rewind(SimDuration),
+}
+
+/// The text that [`parse_script`] reads.
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Command(Command::Fault(fault)) => write!(f, "fault {}", fault_syntax::to_text(fault)),
+            Self::Command(Command::Write { name, text }) => write!(f, "write {name} <<END\n{text}END"),
+            Self::Command(command) => command.fmt(f),
+            Self::Keys { columns, rows, names } => write!(f, "keys {columns}x{rows} {}", names.join(" ")),
+            Self::Rewind(span) => write!(f, "rewind {span}"),
+        }
+    }
+}
+
+/// # Errors
+/// The first line that is no step.
+pub fn parse_script(text: &str) -> Result<Vec<Step>, CommandError> {
+    let mut steps = Vec::new();
+    let mut commands = CommandLines::default();
+
+    for (index, line) in text.lines().enumerate() {
+        let step = match line.split_once(' ') {
+            Some(("keys", rest)) => parse_keys(rest),
+            Some(("rewind", rest)) => parse_rewind(rest),
+            _ => {
+                commands.text += line;
+                commands.text.push('\n');
+                continue;
+            }
+        };
+
+        steps.extend(commands.parse()?);
+        steps.push(step.map_err(|message| CommandError { line: index + 1, message })?);
+        commands = CommandLines { lines_before: index + 1, text: String::new() };
+    }
+
+    steps.extend(commands.parse()?);
+    Ok(steps)
+}
+
+/// A part of a script that has only the commands of `podlab run --do`.
+#[derive(Default)]
+struct CommandLines {
+    lines_before: usize,
+    text: String,
+}
+
+impl CommandLines {
+    fn parse(&self) -> Result<Vec<Step>, CommandError> {
+        match Command::parse_script(&self.text) {
+            Ok(commands) => Ok(commands.into_iter().map(Step::Command).collect()),
+            Err(error) => Err(CommandError { line: self.lines_before + error.line, ..error }),
+        }
+    }
+}
+
+fn parse_keys(text: &str) -> Result<Step, String> {
+    let mut words = text.split_whitespace();
+    let size = words.next().and_then(|size| size.split_once('x'));
+    let size = size.and_then(|(columns, rows)| columns.parse().ok().zip(rows.parse().ok()));
+    let (columns, rows) = size.ok_or("write it like `keys 80x24 g down enter`")?;
+
+    let names: Vec<String> = words.map(str::to_owned).collect();
+    for name in &names {
+        Keys::parse(name).map_err(|error| error.to_string())?;
+    }
+    Ok(Step::Keys { columns, rows, names })
+}
+
+fn parse_rewind(text: &str) -> Result<Step, String> {
+    SimDuration::parse(text.trim()).map(Step::Rewind).ok_or_else(|| "write it like `rewind 10s`".to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn steps_are_written_as_they_are_read() {
+        let script =
+            "write a.json <<END\n{}\nEND\nkeys 80x24 g enter\nfault SlowDisk master-1 9\nrewind 3s\nkubectl get pods";
+        let steps: Vec<String> = parse_script(script).unwrap().iter().map(Step::to_string).collect();
+        assert_eq!(steps.join("\n"), script);
+    }
+
+    #[test]
+    fn an_error_has_its_line() {
+        assert_eq!(parse_script("hint\nrewind 1s\nhint\nwiat 1s").unwrap_err().line, 4);
+        assert_eq!(parse_script("hint\nkeys 80x24 entre").unwrap_err().line, 2);
+    }
+}
