@@ -2,7 +2,7 @@
 //!
 //! Models `pkg/controller/job/indexed_job_utils.go`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
@@ -13,33 +13,56 @@ use podlab_model::{Meta, Pod};
 pub const INDEX: &str = "batch.kubernetes.io/job-completion-index";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Indexes(BTreeSet<i32>);
+pub struct Indexes(
+    /// The first and the last index of each range. No two ranges touch.
+    BTreeMap<i32, i32>,
+);
 
 impl Indexes {
     /// Parses `1,3-5,7`; invalid parts are ignored.
     #[must_use]
     pub fn parse(text: &str) -> Self {
-        let ranges = text.split(',').filter_map(|part| {
+        let mut indexes = Self::default();
+        for part in text.split(',') {
             let (first, last) = part.split_once('-').unwrap_or((part, part));
-            Some(first.parse::<i32>().ok()?..=last.parse::<i32>().ok()?)
-        });
-        Self(ranges.flatten().collect())
+            if let (Ok(first), Ok(last)) = (first.parse(), last.parse())
+                && first <= last
+            {
+                indexes.insert_range(first, last);
+            }
+        }
+        indexes
     }
 
     /// Removes the indexes from `end` on.
     #[must_use]
     pub fn below(mut self, end: i32) -> Self {
-        self.0.retain(|index| *index < end);
+        self.0.retain(|first, _| *first < end);
+        if let Some(last) = self.0.values_mut().next_back() {
+            *last = (*last).min(end - 1);
+        }
         self
     }
 
     pub fn insert(&mut self, index: i32) {
-        self.0.insert(index);
+        self.insert_range(index, index);
+    }
+
+    /// Merges the range with those that it overlaps or touches.
+    fn insert_range(&mut self, mut first: i32, mut last: i32) {
+        while let Some((&start, &end)) = self.0.range(..=last.saturating_add(1)).next_back()
+            && end >= first.saturating_sub(1)
+        {
+            self.0.remove(&start);
+            first = first.min(start);
+            last = last.max(end);
+        }
+        self.0.insert(first, last);
     }
 
     #[must_use]
     pub fn len(&self) -> i32 {
-        super::pod_counts::number(self.0.len())
+        self.0.iter().map(|(first, last)| range_len(*first, *last)).fold(0, i32::saturating_add)
     }
 
     #[must_use]
@@ -49,38 +72,57 @@ impl Indexes {
 
     #[must_use]
     pub fn intersection_len(&self, other: &Self) -> i32 {
-        super::pod_counts::number(self.0.intersection(&other.0).count())
+        let mut count = 0_i32;
+        for (&first, &last) in &self.0 {
+            for (&start, &end) in other.0.range(..=last).rev().take_while(|(_, end)| **end >= first) {
+                count = count.saturating_add(range_len(first.max(start), last.min(end)));
+            }
+        }
+        count
     }
 
     #[must_use]
     pub fn contains(&self, index: i32) -> bool {
-        self.0.contains(&index)
+        self.last_of_range_with(index).is_some()
+    }
+
+    fn last_of_range_with(&self, index: i32) -> Option<i32> {
+        let (_, last) = self.0.range(..=index).next_back()?;
+        (*last >= index).then_some(*last)
     }
 
     /// The first `count` indexes below `completions` that are not completed and have no active Pod.
     #[must_use]
     pub fn missing(&self, completions: i32, active: &[Arc<Pod>], count: usize) -> Vec<i32> {
         let busy: BTreeSet<i32> = active.iter().filter_map(|pod| of_pod(pod)).collect();
-        (0..completions).filter(|index| !self.0.contains(index) && !busy.contains(index)).take(count).collect()
+
+        let mut missing = Vec::new();
+        let mut index = 0;
+        while index < completions && missing.len() < count {
+            match self.last_of_range_with(index) {
+                Some(last) => index = last,
+                None if busy.contains(&index) => {}
+                None => missing.push(index),
+            }
+            index = index.saturating_add(1);
+        }
+        missing
     }
+}
+
+fn range_len(first: i32, last: i32) -> i32 {
+    last.saturating_sub(first).saturating_add(1)
 }
 
 impl fmt::Display for Indexes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut ranges: Vec<(i32, i32)> = Vec::new();
-        for &index in &self.0 {
-            match ranges.last_mut() {
-                Some((_, last)) if *last + 1 == index => *last = index,
-                _ => ranges.push((index, index)),
-            }
-        }
-        let text = |(first, last): &(i32, i32)| match last - first {
+        let text = |(first, last): (&i32, &i32)| match last - first {
             0 => first.to_string(),
             // Two consecutive indexes are not written as a range. Source: `(orderedIntervals).String`.
             1 => format!("{first},{last}"),
             _ => format!("{first}-{last}"),
         };
-        f.write_str(&ranges.iter().map(text).collect::<Vec<_>>().join(","))
+        f.write_str(&self.0.iter().map(text).collect::<Vec<_>>().join(","))
     }
 }
 

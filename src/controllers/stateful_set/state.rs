@@ -15,6 +15,9 @@ use podlab_model::{Meta, Pod, PodPhase};
 
 use super::identity;
 
+/// The most Pods that one sync plans to create, so that a plan does not grow with `replicas`. Their events start the next sync.
+const CREATIONS_MAX: usize = 500;
+
 /// The Pods and revisions of a StatefulSet at one instant.
 #[derive(Clone, Debug)]
 pub struct StatefulSetState {
@@ -153,7 +156,7 @@ impl StatefulSetState {
         for ordinal in self.ordinals() {
             let Some(pod) = self.pods.get(&ordinal) else {
                 steps.push(Step::Create(ordinal));
-                if self.is_ordered() {
+                if self.is_ordered() || steps.len() >= CREATIONS_MAX {
                     return false;
                 }
                 continue;
