@@ -64,7 +64,7 @@ pub enum StreamInput {
 struct FollowedLog {
     container: ContainerId,
     timestamps: bool,
-    lines_sent: usize,
+    lines_sent: u64,
 }
 
 impl Streams {
@@ -199,6 +199,9 @@ pub fn logs(worker: &PodWorker, options: &LogOptions, machine: &Machine, now: Si
     if newest.is_some_and(|slot| slot.exit_code(machine).is_some()) {
         return Ok(format!("unable to retrieve container logs for containerd://{id}"));
     }
+    if machine.container(id).is_some_and(|container| container.log.is_rotated_by(now)) {
+        return Ok(String::new());
+    }
     let since = match options.since_time.as_deref().and_then(|text| text.parse().ok()) {
         Some(at) => Some(time::sim_time(at)),
         None => options.since_seconds.map(|seconds| now.saturating_sub(SimDuration::from_secs(seconds))),
@@ -234,7 +237,7 @@ pub fn follow(
 ) -> Result<String, String> {
     let text = logs(worker, options, scope.machine, scope.ctx.now)?;
     let container = log_container(worker, options, scope.machine)?;
-    let lines_sent = scope.machine.logs(container).count();
+    let lines_sent = scope.machine.container(container).map_or(0, |container| container.log.lines_written());
     let follow = FollowedLog { container, timestamps: options.timestamps, lines_sent };
     scope.shared.streams.followed_logs.insert(stream, follow);
     scope.ctx.timer(FOLLOW_PERIOD, Timer::new(purpose::FOLLOW, stream.0));
@@ -245,9 +248,11 @@ pub fn follow(
 pub fn on_follow_timer(stream: StreamId, scope: &mut Scope<'_, '_>) {
     let Some(follow) = scope.shared.streams.followed_logs.get_mut(&stream) else { return };
     let machine = &*scope.machine;
-    let lines: Vec<&LogLine> = machine.logs(follow.container).skip(follow.lines_sent).collect();
-    follow.lines_sent += lines.len();
-    let stdout: String = lines.into_iter().map(|line| format_line(line, follow.timestamps)).collect();
+    let mut stdout = String::new();
+    if let Some(container) = machine.container(follow.container) {
+        stdout.extend(container.log.lines_from(follow.lines_sent).map(|line| format_line(line, follow.timestamps)));
+        follow.lines_sent = container.log.lines_written();
+    }
     let has_ended = machine.container(follow.container).is_none_or(|container| container.exit.is_some());
     if !stdout.is_empty() || has_ended {
         let piece = OutputPiece { stdout: stdout.into_bytes(), stderr: Vec::new(), exit_code: has_ended.then_some(0) };

@@ -33,6 +33,7 @@ pub use cri::*;
 pub use csi::{Lookup, MountedVolume, VolumeCleanup, VolumeError, VolumeObjects, VolumePlugins, VolumeRequest};
 pub use image::Catalogue;
 pub use runtime::Machine;
+pub use runtime::ledger::Ledger;
 pub use runtime::terminated::TerminationRecord;
 pub use signal::Signal;
 

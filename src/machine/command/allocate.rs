@@ -6,7 +6,7 @@ use crate::fs::Errno;
 use crate::image::spec::parse_bytes;
 
 /// `4k`, `10M`, `1G`, in powers of 1024.
-fn parse_size(text: &str) -> Option<u64> {
+pub(super) fn parse_size(text: &str) -> Option<u64> {
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let unit = match &text[digits.len()..] {
         "" | "c" | "B" => "",
@@ -65,7 +65,7 @@ pub fn dd(context: &mut Context<'_, '_>) -> i32 {
     let size = value("bs").map_or(Some(512), parse_size);
     let count = value("count").and_then(|count| count.parse::<u64>().ok());
     let (Some("/dev/zero" | "/dev/urandom"), Some(target), Some(size)) = (value("if"), value("of"), size) else {
-        context.print_error("podlab models dd from /dev/zero into a file only");
+        context.print_error("podlab models dd from /dev/zero and /dev/urandom only");
         return 1;
     };
     let wanted = count.map_or(u64::MAX, |count| count.saturating_mul(size));

@@ -1,7 +1,12 @@
 //! C `printf` formatting of numbers and strings: flags, width, precision.
 
 /// The upper limit for width and precision.
-pub(super) const WIDTH_MAX: usize = 4_096;
+pub(super) const WIDTH_MAX: usize = 65_000;
+
+/// The error for a width or a precision beyond [`WIDTH_MAX`].
+pub(super) fn too_wide() -> String {
+    format!("podlab does not model a width or precision above {WIDTH_MAX}")
+}
 
 /// A parsed conversion specification such as `%-5.2f`.
 #[derive(Clone, Debug, Default)]
@@ -13,6 +18,10 @@ pub(super) struct Spec {
 }
 
 impl Spec {
+    pub(super) fn is_too_wide(&self) -> bool {
+        self.width.max(self.precision.unwrap_or(0)) > WIDTH_MAX
+    }
+
     /// For padding a number to which the precision has already been applied.
     pub(super) fn without_precision(&self) -> Self {
         Self { precision: None, flags: self.flags.clone(), width: self.width }

@@ -2,10 +2,11 @@
 
 use super::Context;
 use super::basics::START_UNIX_SECONDS;
-use super::format::{Spec, WIDTH_MAX, format_float, pad_to_width, sign_prefix, zero_pad};
+use super::format::{Spec, format_float, pad_to_width, sign_prefix, too_wide, zero_pad};
 use crate::image::Dialect;
 use crate::image::executable::Flavour;
 use crate::shell::escape::{quote, unescape_with};
+use podlab_model::limits::OUTPUT_BYTES;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Implementation {
@@ -86,6 +87,12 @@ impl Printf<'_> {
                 continue;
             }
             let (spec, after) = self.parse_spec(rest);
+            if spec.is_too_wide() {
+                return self.stop_at_limit(too_wide());
+            }
+            if self.out.len() > OUTPUT_BYTES {
+                return self.stop_at_limit(format!("podlab prints at most {} MiB at once", OUTPUT_BYTES >> 20));
+            }
             // `%ld` is `%d`.
             let sizes: &[char] = if self.kind == Implementation::Dash { &[] } else { &['l', 'h', 'j', 'z', 't', 'L'] };
             let after = after.trim_start_matches(sizes);
@@ -127,6 +134,12 @@ impl Printf<'_> {
         self.is_done = true;
     }
 
+    fn stop_at_limit(&mut self, message: String) {
+        self.err.push(message);
+        self.status = 1;
+        self.is_done = true;
+    }
+
     fn next_arg(&mut self) -> Option<String> {
         let (first, others) = self.rest.split_first()?;
         self.rest = others;
@@ -138,12 +151,12 @@ impl Printf<'_> {
         let mut spec = Spec { flags: text[..flags].to_owned(), ..Spec::default() };
         let (width, mut rest) = self.parse_count(&text[flags..]);
         if let Some(width) = width {
-            spec.width = usize::try_from(width.unsigned_abs()).unwrap_or(0).min(WIDTH_MAX);
+            spec.width = usize::try_from(width.unsigned_abs()).unwrap_or(usize::MAX);
             spec.flags.push_str(if width < 0 { "-" } else { "" });
         }
         if let Some(after) = rest.strip_prefix('.') {
             let (precision, after) = self.parse_count(after);
-            spec.precision = Some(usize::try_from(precision.unwrap_or(0)).unwrap_or(0).min(WIDTH_MAX));
+            spec.precision = Some(usize::try_from(precision.unwrap_or(0).max(0)).unwrap_or(usize::MAX));
             rest = after;
         }
         (spec, rest)

@@ -43,7 +43,12 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
     };
     let mut status = 0;
     for file in files {
-        if let Err(error) = edit_file(&file, &suffix, sed.clone(), context) {
+        let result = edit_file(&file, &suffix, sed.clone(), context);
+        if result == Ok(Outcome::Abandoned) {
+            context.print_error(&format!("podlab gave up on the script, which loops or grows; {file} is unchanged"));
+            status = 1;
+        }
+        if let Err(error) = result {
             context.print_error(&match error {
                 Errno::NotFound => format!("can't read {file}: {error}"),
                 error => format!("couldn't edit {file}: {error}"),
@@ -54,7 +59,13 @@ pub fn edit_in_place(context: &mut Context<'_, '_>) -> Option<i32> {
     Some(status)
 }
 
-fn edit_file(file: &str, suffix: &str, mut sed: Sed, context: &mut Context<'_, '_>) -> Result<(), Errno> {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Outcome {
+    Edited,
+    Abandoned,
+}
+
+fn edit_file(file: &str, suffix: &str, mut sed: Sed, context: &mut Context<'_, '_>) -> Result<Outcome, Errno> {
     let path = context.path(file);
     let mut view = context.view()?;
     let before = view.read(&path)?;
@@ -70,12 +81,15 @@ fn edit_file(file: &str, suffix: &str, mut sed: Sed, context: &mut Context<'_, '
     for line in text.lines() {
         let wants_more = sed.feed_line(line.to_owned(), &mut out);
         run_pending(&mut sed, &mut out);
-        if !wants_more {
+        if !wants_more || sed.is_busy() {
             break;
         }
     }
     sed.finish(&mut out);
     run_pending(&mut sed, &mut out);
+    if sed.is_busy() || sed.is_out_of_memory() {
+        return Ok(Outcome::Abandoned);
+    }
     sed.finish(&mut out);
     if !text.ends_with('\n') && out.ends_with(b"\n") {
         // Preserve a missing final newline.
@@ -87,5 +101,5 @@ fn edit_file(file: &str, suffix: &str, mut sed: Sed, context: &mut Context<'_, '
         view.write(&copy, None, &before)?;
     }
     view.truncate(&path)?;
-    view.write(&path, None, &out).map(drop)
+    view.write(&path, None, &out).map(|_| Outcome::Edited)
 }

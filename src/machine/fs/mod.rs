@@ -4,6 +4,7 @@
 //! thousand containers of one image cost one image. **Not modelled.** Hard links, sockets and named pipes, extended
 //! attributes, locks.
 
+mod census;
 pub mod device;
 pub mod errno;
 pub mod host;
@@ -14,6 +15,7 @@ pub mod view;
 pub mod volume;
 pub mod write;
 
+pub use census::Census;
 pub use errno::Errno;
 pub use tree::{Content, Directory, File, Meta, Node};
 pub use view::{Disk, View};

@@ -162,6 +162,11 @@ impl Directory {
         matches!(self.entries, Entries::Lazy(_))
     }
 
+    /// The same for copies that share their entries.
+    pub(super) fn address(&self) -> usize {
+        Arc::as_ptr(&self.entries).addr()
+    }
+
     /// A folder made of files: path and text.
     #[must_use]
     pub fn from_files<'a>(files: impl IntoIterator<Item = (&'a str, &'a [u8])>, mode: u16) -> Self {

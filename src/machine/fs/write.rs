@@ -7,9 +7,7 @@ use super::errno::Errno;
 use super::tree::{Content, Directory, File, Meta, Node};
 use super::view::{NodeRef, ResolvedPath, SETGID, Tree, View};
 use crate::security::Syscall;
-
-/// Bytes stored per file. Data beyond this is discarded but still counts as disk usage.
-const STORED_BYTES_MAX: u64 = 4 << 20;
+use podlab_model::limits::FILE_BYTES;
 
 impl View<'_> {
     /// Empties or creates a file, like `open(O_CREAT | O_TRUNC)`.
@@ -40,6 +38,9 @@ impl View<'_> {
         let before = self.length(&place);
         let start = offset.unwrap_or(before);
         let end = start + bytes.len() as u64;
+        if self.confinement.is_out_of_room && start < FILE_BYTES && !bytes.is_empty() {
+            return Err(Errno::NoSpace);
+        }
         self.account_bytes(&place.tree, before, before.max(end))?;
         let now = self.now;
         if let Some(Node::File(File { content: Content::Bytes(stored, zeros), meta })) =
@@ -108,6 +109,9 @@ impl View<'_> {
 
     /// Updates inode usage; fails when inodes run out, even if bytes are free.
     fn account_inodes(&mut self, tree: &Tree, before: u64, after: u64) -> Result<(), Errno> {
+        if self.confinement.is_out_of_room && after > before {
+            return Err(Errno::NoSpace);
+        }
         if self.is_in_memory(tree) {
             return Ok(());
         }
@@ -283,10 +287,13 @@ fn overwrite(stored: &mut Vec<u8>, zeros: &mut u64, start: u64, bytes: &[u8]) {
     let before = stored.len() as u64 + *zeros;
     let end = before.max(start + bytes.len() as u64);
     let index = |at: u64| usize::try_from(at).unwrap_or(usize::MAX);
-    if end <= STORED_BYTES_MAX && !(start == before && bytes.iter().all(|byte| *byte == 0)) {
+    let kept = &bytes[..bytes.len().min(index(FILE_BYTES.saturating_sub(start)))];
+    let appends_zeros = start == before && kept.iter().all(|byte| *byte == 0);
+    if !kept.is_empty() && !appends_zeros {
         // Zeros become real as soon as something is written after or among them.
-        stored.resize(index(end), 0);
-        stored[index(start)..index(start) + bytes.len()].copy_from_slice(bytes);
+        let length = if end <= FILE_BYTES { index(end) } else { index(start) + kept.len() };
+        stored.extend_from_slice(&vec![0; length.saturating_sub(stored.len())]);
+        stored[index(start)..index(start) + kept.len()].copy_from_slice(kept);
     }
     *zeros = end - stored.len() as u64;
 }

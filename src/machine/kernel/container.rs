@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::environment::Variables;
 use super::exec::StdinSink;
+pub use super::log::Log;
 use super::process::HostPid;
 use crate::cri::{
-    ContainerConfig, ContainerId, ContainerState, ContainerStatus, Exit, LogLine, LogStream, ProcessExit, SandboxId,
-    SignalRecord,
+    ContainerConfig, ContainerId, ContainerState, ContainerStatus, Exit, ProcessExit, SandboxId, SignalRecord,
 };
 use crate::fs::Directory;
 use crate::image::Image;
@@ -15,13 +15,6 @@ use crate::security::Confinement;
 use crate::signal::Signal;
 use podlab_engine::{CauseId, SimTime};
 
-const LOG_CHUNK_LINES: usize = 256;
-/// The oldest lines are dropped first, as with the kubelet's 5 files of 10 MiB.
-const LOG_CHUNKS_MAX: usize = 200;
-/// containerd breaks longer lines (`max_container_log_line_size`).
-const LINE_MAX: usize = 16 << 10;
-/// Bytes kept; the kubelet begins a new file after 10 MiB (`containerLogMaxSize`) and shows the newest.
-const LOG_BYTES_MAX: usize = 10 << 20;
 const SIGNAL_RECORDS_MAX: usize = 64;
 
 pub type Environment = Arc<Variables>;
@@ -135,83 +128,5 @@ impl Container {
     #[must_use]
     pub fn exit_cause(&self) -> CauseId {
         self.exit.as_ref().map_or(CauseId::NONE, |exit| exit.cause)
-    }
-}
-
-/// A container log, in chunks that clones share.
-#[derive(Clone, Debug, Default)]
-pub struct Log {
-    chunks: Vec<Arc<Vec<LogLine>>>,
-    partial: [Vec<u8>; 2],
-    /// Bytes in `chunks`.
-    stored_bytes: usize,
-    /// Bytes on the disk.
-    pub bytes: u64,
-}
-
-impl Log {
-    /// Appends output; a line is timestamped when it is complete.
-    pub fn write(&mut self, at: SimTime, stream: LogStream, bytes: &[u8]) {
-        let mut rest = bytes;
-        while let Some(end) = rest.iter().position(|byte| *byte == b'\n') {
-            let mut line = std::mem::take(&mut self.partial[stream as usize]);
-            line.extend_from_slice(&rest[..end]);
-            rest = &rest[end + 1..];
-            while line.len() > LINE_MAX {
-                let chunk: Vec<u8> = line.drain(..LINE_MAX).collect();
-                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&chunk).into(), is_partial: true });
-            }
-            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into(), is_partial: false });
-        }
-        self.partial[stream as usize].extend_from_slice(rest);
-        while self.partial[stream as usize].len() > LINE_MAX {
-            let line: Vec<u8> = self.partial[stream as usize].drain(..LINE_MAX).collect();
-            self.push(LogLine { at, stream, text: String::from_utf8_lossy(&line).into(), is_partial: true });
-        }
-    }
-
-    /// Flushes partial lines when the container exits.
-    pub fn finish(&mut self, at: SimTime) {
-        for stream in [LogStream::Stdout, LogStream::Stderr] {
-            let rest = std::mem::take(&mut self.partial[stream as usize]);
-            if !rest.is_empty() {
-                self.push(LogLine { at, stream, text: String::from_utf8_lossy(&rest).into(), is_partial: true });
-            }
-        }
-    }
-
-    fn push(&mut self, line: LogLine) {
-        // The CRI log format puts a time stamp and a stream name before each line: 45 bytes.
-        self.bytes += line.text.len() as u64 + 46;
-        self.stored_bytes += line.text.len();
-        while self.stored_bytes > LOG_BYTES_MAX && self.chunks.len() > 1 {
-            let oldest = self.chunks.remove(0);
-            self.stored_bytes -= oldest.iter().map(|line| line.text.len()).sum::<usize>();
-        }
-        match self.chunks.last_mut() {
-            Some(chunk) if chunk.len() < LOG_CHUNK_LINES => Arc::make_mut(chunk).push(line),
-            _ => {
-                if self.chunks.len() == LOG_CHUNKS_MAX {
-                    let oldest = self.chunks.remove(0);
-                    self.stored_bytes -= oldest.iter().map(|line| line.text.len()).sum::<usize>();
-                }
-                self.chunks.push(Arc::new(vec![line]));
-            }
-        }
-    }
-
-    /// Its lines, oldest first.
-    pub fn lines(&self) -> impl DoubleEndedIterator<Item = &LogLine> {
-        self.chunks.iter().flat_map(|chunk| chunk.iter())
-    }
-
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.chunks.iter().map(|chunk| chunk.len()).sum()
-    }
-
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.chunks.is_empty()
     }
 }

@@ -116,6 +116,8 @@ impl Kernel<'_> {
     /// Charges CPU time; returns the time until which the process must be suspended, if any.
     pub fn charge_cpu(&mut self, host: HostPid, micros: u64) -> Option<SimTime> {
         let now = self.now;
+        // Moving bytes costs time, so time bounds the bytes.
+        self.shared.activity += micros * 1_024 / KIB_COST;
         let process = self.sandbox.processes.get_mut(&host)?;
         let container = process.container.and_then(|id| self.sandbox.containers.get(&id));
         let limit = container.and_then(|container| container.config.cpu_limit_milli);

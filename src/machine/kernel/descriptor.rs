@@ -8,13 +8,12 @@ use super::process::{HostPid, WaitReason};
 use crate::cri::{ContainerId, ExecId, LogStream};
 use crate::fs::view::NodeRef;
 use crate::fs::{Errno, View, device};
+use podlab_model::limits::FILE_BYTES;
 
 /// What Linux lets a pipe hold before the writer waits.
 const PIPE_CAPACITY: usize = 65_536;
 /// How much one read takes at most.
 const READ_MAX: usize = 65_536;
-/// If a file has more unstored zeros than this, reads return only its stored bytes.
-const ZEROS_MAX: usize = 1 << 20;
 
 /// An entry of the table of open files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -72,6 +71,12 @@ pub struct Pipe {
     bytes: VecDeque<u8>,
     readers: u32,
     writers: u32,
+}
+
+impl Pipe {
+    pub(super) fn held_bytes(&self) -> u64 {
+        self.bytes.len() as u64
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -196,7 +201,9 @@ impl Kernel<'_> {
         let (container, path) = self.proc_root(opener, path)?.unwrap_or((container, path));
         let Some(mut view) = self.view(container, user) else { return Err(Errno::NotFound) };
         view.umask = umask;
-        apply_open_mode(&mut view, path, mode)?;
+        if let Err(error) = apply_open_mode(&mut view, path, mode) {
+            return Err(self.explained(error));
+        }
         let path = if self.root.is_empty() { path.into() } else { format!("{}{path}", self.root).into() };
         let handle = FileHandle { container, user, path, offset: 0, is_append: mode == OpenMode::Append };
         Ok(self.open_kind(OpenKind::File(handle)))
@@ -265,17 +272,21 @@ impl Kernel<'_> {
         let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
         let view = View { base: Arc::default(), ..view };
         let bytes = view.read(&handle.path)?;
-        // Unstored zeros are read too, up to `ZEROS_MAX`.
         let length = match view.find(&handle.path) {
-            Ok(NodeRef::File(file)) if file.len() <= (bytes.len() + ZEROS_MAX) as u64 => file.len() as usize,
-            _ => bytes.len(),
+            Ok(NodeRef::File(file)) => file.len().max(bytes.len() as u64),
+            _ => bytes.len() as u64,
         };
-        let start = usize::try_from(handle.offset).unwrap_or(usize::MAX).min(length);
-        let end = length.min(start.saturating_add(limit));
-        let mut chunk = bytes.get(start..end.min(bytes.len())).unwrap_or_default().to_vec();
-        chunk.resize(end - start, 0);
+        let start = handle.offset.min(length);
+        let count = (length - start).min(limit as u64) as usize;
+
+        // The zeros at the end of a file are not stored.
+        let stored = usize::try_from(start).ok().and_then(|start| bytes.get(start..)).unwrap_or(&[]);
+        let mut chunk = vec![0; count];
+        let stored = &stored[..stored.len().min(count)];
+        chunk[..stored.len()].copy_from_slice(stored);
+
         if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
-            handle.offset = end as u64;
+            handle.offset = start + count as u64;
         }
         Ok(if chunk.is_empty() { ReadOutcome::Eof } else { ReadOutcome::Bytes(chunk) })
     }
@@ -312,6 +323,9 @@ impl Kernel<'_> {
             }
             OpenKind::Capture(exec, stream) => {
                 let (exec, stream) = (*exec, *stream);
+                if self.sandbox.execs.get_mut(&exec).is_some_and(|session| session.close_if_full(bytes.len())) {
+                    return Err(Errno::BrokenPipe);
+                }
                 self.write_session(exec, stream, bytes);
                 Ok(WriteOutcome::Bytes(bytes.len()))
             }
@@ -326,16 +340,33 @@ impl Kernel<'_> {
             }
             OpenKind::File(handle) => {
                 let handle = handle.clone();
-                let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
-                let mut view = View { base: Arc::default(), ..view };
-                let at = if handle.is_append { None } else { Some(handle.offset) };
-                let end = view.write(&handle.path, at, bytes)?;
-                if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
-                    handle.offset = end;
-                }
-                Ok(WriteOutcome::Bytes(bytes.len()))
+                self.write_file(id, &handle, bytes)
             }
         }
+    }
+
+    fn write_file(&mut self, id: OpenId, handle: &FileHandle, bytes: &[u8]) -> Result<WriteOutcome, Errno> {
+        let view = self.view(handle.container, handle.user).ok_or(Errno::NotFound)?;
+        let mut view = View { base: Arc::default(), ..view };
+        let at = if handle.is_append { None } else { Some(handle.offset) };
+        let end = view.write(&handle.path, at, bytes).map_err(|error| self.explained(error))?;
+
+        // The first write may copy what the file shared with another, or store its zeros.
+        self.shared.activity += end.saturating_sub(handle.offset).min(FILE_BYTES);
+        self.explain_if_unstored(&handle.path, bytes, end);
+
+        if let Some(OpenFile { kind: OpenKind::File(handle), .. }) = self.sandbox.open.get_mut(&id) {
+            handle.offset = end;
+        }
+        Ok(WriteOutcome::Bytes(bytes.len()))
+    }
+
+    /// Says so if an error is due to podlab and not to the simulated disk.
+    fn explained(&mut self, error: Errno) -> Errno {
+        if error == Errno::NoSpace && self.shared.restrictions.are_files_full {
+            self.explain_full_files();
+        }
+        error
     }
 
     /// Puts bytes into a container's log, as far as the machine's disk has room.
@@ -347,8 +378,12 @@ impl Kernel<'_> {
             return;
         }
         let before = container.log.bytes;
+        if self.shared.restrictions.are_files_full {
+            container.log.rotate_early();
+        }
         container.log.write(now, stream, bytes);
-        self.shared.disk.used += container.log.bytes - before;
+        self.shared.disk.used = (self.shared.disk.used + container.log.bytes).saturating_sub(before);
+        self.shared.activity += bytes.len() as u64;
     }
 
     /// Writes a client's input into a pipe, ignoring its capacity: a real network would apply backpressure instead.

@@ -5,6 +5,7 @@ use super::descriptor::{OpenId, PipeId};
 use super::process::{ExitStatus, HostPid};
 use crate::cri::{ContainerId, ExecId, LogStream, MachineEventKind};
 use podlab_engine::{CauseId, SimTime};
+use podlab_model::limits::OUTPUT_BYTES;
 
 /// Where a client's input goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,6 +50,19 @@ impl Session {
     #[must_use]
     pub fn new(container: ContainerId, deadline: Option<SimTime>, io: SessionIo, cause: CauseId) -> Self {
         Self { container, stdout: Vec::new(), stderr: Vec::new(), output: Vec::new(), deadline, io, cause }
+    }
+
+    /// Whether the buffer has no room for `count` more bytes. The first time, it ends with a line that says so.
+    pub(super) fn close_if_full(&mut self, count: usize) -> bool {
+        if self.io != SessionIo::Buffered || self.output.len() + count <= OUTPUT_BYTES {
+            return false;
+        }
+
+        let line = format!("\npodlab: the output is closed after {} MiB, which is its own limit\n", OUTPUT_BYTES >> 20);
+        if !self.output.ends_with(line.as_bytes()) {
+            self.buffer(LogStream::Stderr, line.as_bytes());
+        }
+        true
     }
 
     fn buffer(&mut self, stream: LogStream, bytes: &[u8]) {

@@ -87,7 +87,7 @@ impl Kernel<'_> {
         let Some(container) = self.sandbox.containers.get_mut(&id) else { return };
         let before = container.log.bytes;
         container.log.finish(self.now);
-        self.shared.disk.used += container.log.bytes - before;
+        self.shared.disk.used = (self.shared.disk.used + container.log.bytes).saturating_sub(before);
         container.mark_exited(exit.clone());
         self.emit(cause, MachineEventKind::ContainerExited { container: id, exit });
         self.finish_attached(id);

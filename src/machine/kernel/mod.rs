@@ -12,7 +12,9 @@ pub mod environment;
 pub mod exec;
 pub mod exit;
 pub mod host_system;
+pub(crate) mod limits;
 pub mod line_editor;
+mod log;
 pub(crate) mod mount_table;
 mod permission;
 pub mod process;
@@ -59,6 +61,7 @@ impl Kernel<'_> {
     pub fn view(&mut self, container: ContainerId, user: u32) -> Option<View<'_>> {
         self.sandbox.fill_pod_files();
         let container = self.sandbox.containers.get_mut(&container)?;
+        container.confinement.is_out_of_room = self.shared.restrictions.are_files_full;
         let group = container.group();
         Some(View {
             root: &mut container.root,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::host_system::HostSystem;
+use super::limits::Restrictions;
 use super::process::HostPid;
 use super::sandbox::Sandbox;
 use crate::cri::{ExecId, MachineConfig, MachineEvent, PullId, SandboxId, SocketId};
@@ -56,6 +57,9 @@ pub struct Shared {
     pub outgoing_signals: Vec<(HostPid, Signal, CauseId)>,
     /// Ports taken in the machine's own network namespace.
     pub host_ports: BTreeMap<u16, (SandboxId, HostPid)>,
+    pub(crate) restrictions: Restrictions,
+    /// About how many bytes the processes can have stored since the machine was last measured.
+    pub(crate) activity: u64,
     last_id: u64,
     last_pid: u32,
 }
@@ -84,6 +88,8 @@ impl Shared {
             images: Vec::new(),
             outgoing_signals: Vec::new(),
             host_ports: BTreeMap::new(),
+            restrictions: Restrictions::default(),
+            activity: 0,
             last_id: first_id,
             last_pid: SYSTEM_PIDS,
         }

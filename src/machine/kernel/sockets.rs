@@ -112,6 +112,7 @@ impl Kernel<'_> {
             return self.sandbox.backlog.push_back((socket, request));
         }
         let mut body = std::mem::replace(&mut process.body, Body::Running);
+        self.shared.activity += request.body.len() as u64;
         let mut is_understood = true;
         let reply = match &mut body {
             Body::Program(program) if !program.speaks_protocol_of(&request) => {

@@ -57,10 +57,6 @@ pub struct SpawnConfig {
     pub cause: CauseId,
 }
 
-/// The most processes per Pod; further forks fail. A podlab limit (the kubelet's `podPidsLimit` has no default), so that a fork
-/// bomb cannot stall the simulation.
-const PROCESSES_MAX: usize = 128;
-
 impl Kernel<'_> {
     /// Resolves `argv[0]` by path or `$PATH`, following `#!` lines.
     ///
@@ -210,8 +206,7 @@ impl Kernel<'_> {
 
     /// `fork`: a child with the same descriptors, folder and ignored signals.
     pub fn fork(&mut self, parent: HostPid, body: Body) -> Option<HostPid> {
-        let limit = self.sandbox.config.pids_limit.and_then(|limit| usize::try_from(limit).ok());
-        if self.sandbox.processes.len() >= limit.unwrap_or(PROCESSES_MAX).min(PROCESSES_MAX) {
+        if !self.may_fork() {
             return None;
         }
         let process = self.sandbox.processes.get(&parent)?;

@@ -22,6 +22,11 @@ impl Program {
         })
     }
 
+    /// The bytes in the server's data.
+    pub(crate) fn data_bytes(&self) -> u64 {
+        if self.data.is_some() { self.held_bytes } else { 0 }
+    }
+
     /// Steps the server and accounts for the memory of its data.
     pub(super) fn step_data_server(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
         let signals = std::mem::take(&mut self.signals);
@@ -30,6 +35,7 @@ impl Program {
             Ok(next) => next,
             Err(status) => return Step::Exit(status),
         };
+        kernel.shared.activity += data.memory_bytes().saturating_sub(self.held_bytes);
         self.held_bytes = data.memory_bytes();
         match self.update_memory(host, kernel) {
             Ok(next_growth) => Step::Wait(WaitReason::Time, next.into_iter().chain(next_growth).min()),

@@ -6,6 +6,7 @@ pub mod cpu;
 mod host_cgroups;
 mod host_pid;
 pub mod images;
+pub mod ledger;
 pub mod login;
 mod monitor;
 pub mod sandboxes;

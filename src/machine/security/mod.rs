@@ -17,6 +17,8 @@ pub struct Confinement {
     seccomp: Option<Arc<seccomp::Filter>>,
     /// The runtime's default profile forbids nothing that podlab's programs could do without it.
     apparmor: Option<Arc<apparmor::Profile>>,
+    /// Set while podlab holds as many files as it can.
+    pub(crate) is_out_of_room: bool,
 }
 
 impl Confinement {
@@ -32,7 +34,12 @@ impl Confinement {
             }
             _ => None,
         };
-        Ok(Self { privileges: config.privileges, seccomp: seccomp.map(Arc::new), apparmor: apparmor.map(Arc::new) })
+        Ok(Self {
+            privileges: config.privileges,
+            seccomp: seccomp.map(Arc::new),
+            apparmor: apparmor.map(Arc::new),
+            is_out_of_room: false,
+        })
     }
 
     /// Only root has effective capabilities.

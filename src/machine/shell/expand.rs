@@ -38,11 +38,11 @@ pub enum Pause {
 }
 
 /// Longer strings fail with the shell's out-of-memory error.
-const TEXT_MAX: usize = 2 << 20;
+const TEXT_MAX: usize = podlab_model::limits::SHELL_TEXT_BYTES;
 /// The `effort` charged per lookup, in bytes, on top of the value's length.
 const LOOKUP_COST: usize = 16;
 /// More arguments fail with the shell's out-of-memory error.
-const ARGUMENTS_MAX: usize = 131_072;
+const ARGUMENTS_MAX: usize = podlab_model::limits::SHELL_WORDS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PieceKind {
@@ -93,15 +93,17 @@ impl Expander<'_, '_> {
     /// Expands with field splitting and globbing.
     pub fn arguments(&mut self, words: &[Word]) -> Result<Vec<String>, Pause> {
         let mut arguments = Vec::new();
+        let mut bytes = 0;
         for word in words {
             if word.is_assignment {
                 arguments.push(self.text(word)?);
                 continue;
             }
-            if arguments.len() > ARGUMENTS_MAX {
+            if arguments.len() > ARGUMENTS_MAX || bytes > 2 * TEXT_MAX {
                 return Err(self.out_of_memory());
             }
             for field in self.fields(word)? {
+                bytes += field.text.len();
                 match self.glob(&field) {
                     Some(files) => arguments.extend(files),
                     None => arguments.push(field.text),
@@ -140,10 +142,9 @@ impl Expander<'_, '_> {
     }
 
     fn out_of_memory(&self) -> Pause {
-        Pause::Fail(
-            self.state.by_dialect("Out of space", "xrealloc: cannot allocate memory", "out of memory").to_owned(),
-            2,
-        )
+        let error = self.state.by_dialect("Out of space", "xrealloc: cannot allocate memory", "out of memory");
+        let size = TEXT_MAX >> 20;
+        Pause::Fail(format!("{error} (podlab's limits: {size} MiB in a string, {ARGUMENTS_MAX} words)"), 2)
     }
 
     pub fn pieces(&mut self, word: &Word) -> Result<Vec<Piece>, Pause> {

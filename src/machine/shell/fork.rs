@@ -242,7 +242,7 @@ impl Shell {
         while !is_eof {
             match kernel.read(pipe, usize::MAX) {
                 Ok(ReadOutcome::Bytes(_)) if output.len() > HEAP_MAX => {
-                    kernel.oom_kill(host);
+                    kernel.kill_for_variables(host);
                     return Flow::Die(ExitStatus::OomKilled);
                 }
                 Ok(ReadOutcome::Bytes(bytes)) => output.extend(bytes),

@@ -22,7 +22,9 @@ const FRAMES_MAX: usize = 4_000;
 /// Memory usage is recomputed after this many bytes were assigned to variables.
 const MEMORY_CHECK_BYTES: usize = 1 << 20;
 /// A shell that holds more is OOM-killed, as a real one eventually would be.
-pub const HEAP_MAX: usize = 32 << 20;
+pub const HEAP_MAX: usize = podlab_model::limits::VARIABLE_BYTES;
+/// A word or a variable in the host's memory, without its text.
+const WORD_BYTES: usize = 128;
 
 /// The result of stepping a frame.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,7 +87,23 @@ impl Shell {
     fn exceeds_memory(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> bool {
         self.state.bytes_written = 0;
         let bytes = self.state.bytes();
-        kernel.set_memory_usage(host, bytes as u64) || (bytes > HEAP_MAX && kernel.oom_kill(host))
+        kernel.set_memory_usage(host, bytes as u64) || (bytes > HEAP_MAX && kernel.kill_for_variables(host))
+    }
+
+    /// What it takes of the host's memory.
+    pub(crate) fn held_bytes(&self) -> usize {
+        let words = |words: &[String]| words.iter().map(|word| word.len() + WORD_BYTES).sum();
+        let frames = self.frames.iter().map(|frame| match frame {
+            Frame::For { values: Some(values), .. } => words(values),
+            Frame::Substitution { output: bytes, .. } | Frame::Write { bytes, .. } => bytes.len(),
+            Frame::Function { locals: hidden, .. } | Frame::Unshadow(hidden) => {
+                hidden.iter().filter_map(|(_, variable)| Some(variable.as_ref()?.value.as_ref()?.len())).sum()
+            }
+            _ => 0,
+        });
+
+        let values = self.state.variables.values().map(|it| 1 + it.elements.as_ref().map_or(0, |all| all.len()));
+        self.state.bytes() + values.sum::<usize>() * WORD_BYTES + frames.sum::<usize>()
     }
 
     fn handle_self_signals(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<ExitStatus> {

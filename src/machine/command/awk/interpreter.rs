@@ -21,7 +21,7 @@ const SLICE_WORK: usize = 500;
 const SLICE_COST_MICROS: u64 = 250;
 const BYTES_PER_WORK_UNIT: usize = 64;
 /// In bytes. A process that uses more ends as out of memory.
-pub(super) const MEMORY_MAX: usize = 32 << 20;
+pub(super) const MEMORY_MAX: usize = podlab_model::limits::VARIABLE_BYTES;
 /// The maximum call depth.
 const FRAMES_MAX: usize = 1_000;
 
@@ -266,7 +266,7 @@ impl Awk {
     }
 
     fn run_out_of_memory(&self, host: HostPid, kernel: &mut Kernel<'_>) -> Step {
-        kernel.oom_kill(host);
+        kernel.kill_for_variables(host);
         Step::Exit(ExitStatus::OomKilled)
     }
 
@@ -302,7 +302,7 @@ impl Awk {
     }
 
     /// The bytes in variables and arrays.
-    fn memory_used(&self) -> usize {
+    pub(in crate::command) fn memory_used(&self) -> usize {
         let texts = self.stack.iter().map(|value| match value {
             Value::Text(text) | Value::StrNum(text) => text.len(),
             _ => 0,

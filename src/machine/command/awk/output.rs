@@ -5,8 +5,9 @@ use std::sync::Arc;
 use super::ast::Redirection;
 use super::bytecode::slot;
 use super::interpreter::{Awk, Interrupt};
-use super::text::format_into;
+use super::text::{FormatError, format_into};
 use super::value::Value;
+use crate::command::format::too_wide;
 use crate::image::executable::Flavour;
 use crate::kernel::Kernel;
 use crate::kernel::process::HostPid;
@@ -88,8 +89,9 @@ impl Awk {
             || Interrupt::RuntimeError(format!("not enough arguments passed to {function}(\"{format}\")"));
         let mut text = String::new();
         match format_into(&format, values, self.flavour, &self.global_text(slot::CONVFMT), &mut text) {
-            Some(()) => Ok(text),
-            None => Err((text, format_error())),
+            Ok(()) => Ok(text),
+            Err(FormatError::TooFewValues) => Err((text, format_error())),
+            Err(FormatError::TooWide) => Err((text, Interrupt::RuntimeError(too_wide()))),
         }
     }
 

@@ -3,17 +3,23 @@
 use regex::Regex;
 
 use super::value::{Value, to_integer};
-use crate::command::format::{Spec, WIDTH_MAX, format_float, pad_to_width, sign_prefix, zero_pad};
+use crate::command::format::{Spec, format_float, pad_to_width, sign_prefix, zero_pad};
 use crate::image::executable::Flavour;
 
-/// Returns `None` if there are too few values, which is an error in mawk.
+pub(super) enum FormatError {
+    /// An error in mawk only.
+    TooFewValues,
+    /// Beyond podlab's limit.
+    TooWide,
+}
+
 pub(super) fn format_into(
     format: &str,
     values: &[Value],
     flavour: Flavour,
     convfmt: &str,
     out: &mut String,
-) -> Option<()> {
+) -> Result<(), FormatError> {
     let (mut rest, mut values) = (format, values.iter());
     let mut next = || values.next().cloned().or((flavour == Flavour::Busybox).then_some(Value::Unset));
     while let Some(at) = rest.find('%') {
@@ -27,22 +33,26 @@ pub(super) fn format_into(
         let flags = rest.find(|c: char| !"-+ 0#".contains(c)).unwrap_or(rest.len());
         let mut spec = Spec { flags: rest[..flags].to_owned(), ..Spec::default() };
         rest = &rest[flags..];
-        if let Some(width) = parse_count(&mut rest, &mut next)? {
-            spec.width = width.unsigned_abs().min(WIDTH_MAX);
+        if let Some(width) = parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)? {
+            spec.width = width.unsigned_abs();
             spec.flags.push_str(if width < 0 { "-" } else { "" });
         }
         if let Some(after) = rest.strip_prefix('.') {
             rest = after;
-            let places = parse_count(&mut rest, &mut next)?.unwrap_or(0);
-            spec.precision = Some(usize::try_from(places).unwrap_or(0).min(WIDTH_MAX));
+            let places = parse_count(&mut rest, &mut next).ok_or(FormatError::TooFewValues)?.unwrap_or(0);
+            spec.precision = Some(usize::try_from(places).unwrap_or(0));
+        }
+        if spec.is_too_wide() {
+            return Err(FormatError::TooWide);
         }
         rest = rest.trim_start_matches(['l', 'h']);
         let Some(letter) = rest.chars().next() else { break };
         rest = &rest[letter.len_utf8()..];
-        *out += &pad_to_width(&convert(letter, &next()?, &spec, flavour, convfmt), &spec);
+        *out +=
+            &pad_to_width(&convert(letter, &next().ok_or(FormatError::TooFewValues)?, &spec, flavour, convfmt), &spec);
     }
     *out += rest;
-    Some(())
+    Ok(())
 }
 
 /// A number in the format, or `*` for the next value.

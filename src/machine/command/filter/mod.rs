@@ -24,6 +24,9 @@ use self::sed::Sed;
 use self::sort::Sort;
 use self::wc::Wc;
 
+/// A line in the host's memory, without its text.
+pub(super) const LINE_BYTES: usize = 48;
+
 /// The state of a running filter.
 #[derive(Clone, Debug)]
 pub enum Filter {
@@ -134,6 +137,21 @@ impl Filter {
     #[must_use]
     pub fn buffers_all_input(&self) -> bool {
         matches!(self, Self::Sort(_) | Self::Od(_) | Self::Base64(_))
+    }
+
+    /// Whether it prints nothing before the end of its input, and needs no memory for it.
+    pub(super) fn only_sums_up(&self) -> bool {
+        matches!(self, Self::Wc(_) | Self::Checksum(_))
+    }
+
+    /// The bytes that `head` and `tail` hold back.
+    pub(super) fn held_bytes(&self) -> usize {
+        match self {
+            Self::HeadExceptLast(_, lines) => lines.iter().map(|line| line.len() + LINE_BYTES).sum(),
+            Self::Tail(_, lines) => lines.iter().map(|line| line.len() + LINE_BYTES).sum(),
+            Self::TailBytes(_, bytes) => bytes.len(),
+            _ => 0,
+        }
     }
 
     /// `None` is stdin.

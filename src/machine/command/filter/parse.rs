@@ -12,8 +12,10 @@ use super::od::Od;
 use super::sed::Sed;
 use super::sort::Sort;
 use super::wc::Wc;
+use crate::command::allocate::parse_size;
 use crate::fs::path::base_name;
 use crate::image::executable::Flavour;
+use crate::image::spec::parse_bytes;
 use crate::shell::pattern::matches;
 
 /// A filter and what it reads.
@@ -157,7 +159,9 @@ pub fn sed_script(arguments: &Arguments, files: &mut Vec<String>) -> Result<(Str
 }
 
 fn head_or_tail(is_head: bool, arguments: &Arguments) -> Filter {
-    let bytes = arguments.value('c').map(|text| crate::image::spec::parse_bytes(&text).unwrap_or(0) as usize);
+    // `M` is a power of 1024, `MB` one of 1000.
+    let size = |text: &str| parse_size(text).or_else(|| parse_bytes(text)).unwrap_or(0);
+    let bytes = arguments.value('c').map(|text| usize::try_from(size(&text)).unwrap_or(usize::MAX));
     match (is_head, bytes, arguments.value('n')) {
         (true, Some(count), _) => Filter::HeadBytes(count),
         (true, None, Some(text)) if text.starts_with('-') => {

@@ -137,6 +137,10 @@ impl Job {
         }
     }
 
+    pub(super) fn held_bytes(&self) -> usize {
+        if let Self::Awk(awk) = self { awk.memory_used() } else { 0 }
+    }
+
     pub(super) fn handles_signal(&self, signal: Signal) -> bool {
         match self {
             Self::Timeout(_) => timeout::is_forwarded(signal),

@@ -5,6 +5,8 @@ use crate::kernel::run::Step;
 
 /// Lines that `yes` writes at once.
 const YES_LINES: usize = 512;
+/// Of long lines it writes fewer.
+const YES_BYTES_MAX: usize = 1 << 20;
 /// Bytes after which `seq` writes what it has.
 const SEQ_CHUNK_SIZE: usize = 4_096;
 
@@ -96,7 +98,10 @@ impl ToolProcess {
     /// Generates the next chunk of `yes` or `seq`.
     pub(super) fn write_more(&mut self) -> Option<Step> {
         match &mut self.state {
-            State::Yes(line) => self.unwritten[0] = line.repeat(YES_LINES).into_bytes(),
+            State::Yes(line) => {
+                let lines = (YES_BYTES_MAX / line.len()).clamp(1, YES_LINES);
+                self.unwritten[0] = line.repeat(lines).into_bytes();
+            }
             State::Seq(sequence) => {
                 let text = sequence.next_chunk();
                 if text.is_empty() {

@@ -1,9 +1,10 @@
 //! Runs a tool as a process: its state, pending output, CPU accounting and waits.
 //!
 //! Reading order: the main loop here; `start`, which dispatches on the tool's name; then `stream` (filters and their files),
-//! `generator` (`yes`, `seq`), `archive` (`tar`), and `exec` (`env`, `nohup`, `chroot`).
+//! `generator` (`yes`, `seq`), `endless` (`dd`, busy tools), `archive` (`tar`), and `exec` (`env`, `nohup`, `chroot`).
 
 mod archive;
+mod endless;
 mod exec;
 mod generator;
 mod start;
@@ -21,6 +22,7 @@ use crate::kernel::process::{Body, ExitStatus, HostPid, WaitReason};
 use crate::kernel::run::Step;
 use crate::signal::Signal;
 use archive::ArchiveReader;
+use endless::DeviceCopy;
 use generator::Sequence;
 use podlab_engine::{SimDuration, SimTime};
 use stream::Stream;
@@ -53,6 +55,7 @@ enum State {
     Hog(u64),
     Yes(String),
     Seq(Sequence),
+    DeviceCopy(DeviceCopy),
     Tar(Box<ArchiveReader>),
     Job(Box<Job>),
     Done(i32),
@@ -73,6 +76,16 @@ impl ToolProcess {
     #[must_use]
     pub fn handles_signal(&self, signal: Signal) -> bool {
         matches!(&self.state, State::Job(job) if job.handles_signal(signal))
+    }
+
+    /// What it takes of the host's memory.
+    pub(crate) fn held_bytes(&self) -> usize {
+        let state = match &self.state {
+            State::Filter(stream) => stream.held_bytes(),
+            State::Job(job) => job.held_bytes(),
+            _ => 0,
+        };
+        state + self.unwritten.iter().map(Vec::len).sum::<usize>()
     }
 
     /// Delivers a signal for which the tool has a handler.
@@ -121,6 +134,8 @@ impl ToolProcess {
             State::Start => self.start(host, kernel),
             State::Sleep(Some(until)) if *until <= kernel.now => self.finish(0, ""),
             State::Sleep(until) => Some(Step::Wait(WaitReason::Time, *until)),
+            State::Yes(_) if endless::is_output_lost(host, kernel) => endless::burn_a_while(host, kernel),
+            State::DeviceCopy(_) => self.copy_more(host, kernel),
             State::Yes(_) | State::Seq(_) => self.write_more(),
             State::Hog(bytes) => {
                 *bytes += HOG_STEP_BYTES;

@@ -33,6 +33,7 @@ impl ToolProcess {
             "unshare" => self.unshare(args, host, kernel),
             "yes" => self.yes(args),
             "seq" => self.seq(args),
+            "dd" if self.try_device_copy(args, host, kernel) => None,
             "tee" => self.tee(args, host, kernel),
             "tar" => self.tar(args, host, kernel),
             "sed" if self.try_edit_in_place(&argv, host, kernel) => None,

@@ -2,7 +2,6 @@
 
 use std::sync::{Arc, OnceLock};
 
-use super::brace;
 use super::error::SyntaxErrorKind;
 use super::lexer::{KEYWORDS, Lexeme, PendingHeredoc, Token};
 use super::parameter::name_length;
@@ -153,7 +152,7 @@ impl Parser<'_> {
                     } else if !self.is_bash() {
                         words.push(word.word);
                     } else {
-                        words.extend(brace::expand(word.word));
+                        words.extend(self.expand_braces(word.word)?);
                     }
                 }
                 Token::Redirect(..) => {
@@ -215,7 +214,7 @@ impl Parser<'_> {
             }
             let Token::Word(word) = self.peek()?.clone() else { return self.unexpected(None) };
             self.peeked = None;
-            elements.extend(brace::expand(word.word).into_iter().map(|word| (None, word)));
+            elements.extend(self.expand_braces(word.word)?.into_iter().map(|word| (None, word)));
         }
     }
 

@@ -141,7 +141,7 @@ impl Parser<'_> {
             while let Token::Word(_) = self.peek()? {
                 let Token::Word(word) = self.take()? else { break };
                 if self.is_bash() {
-                    found.extend(super::brace::expand(word.word));
+                    found.extend(self.expand_braces(word.word)?);
                 } else {
                     found.push(word.word);
                 }

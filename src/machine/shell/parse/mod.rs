@@ -22,6 +22,7 @@ pub use parameter::name_length;
 use self::lexer::{PendingHeredoc, Token};
 use super::ast::List;
 use crate::image::Dialect;
+use podlab_model::limits::SHELL_WORDS;
 
 type ParseResult<T> = Result<T, SyntaxError>;
 
@@ -37,6 +38,8 @@ pub struct Parser<'t> {
     /// Here-documents whose text begins after the line.
     pending_heredocs: Vec<PendingHeredoc>,
     peeked: Option<Token>,
+    /// How many more words brace expansions may make.
+    brace_words_left: usize,
     /// bash's parse warnings, with their line numbers.
     pub warnings: Vec<(usize, String)>,
 }
@@ -45,7 +48,17 @@ impl<'t> Parser<'t> {
     /// Starts at byte offset `at`, which is on line number `line`.
     #[must_use]
     pub fn new(text: &'t str, at: usize, line: usize, dialect: Dialect) -> Self {
-        Self { text, at, line, dialect, depth: 0, pending_heredocs: Vec::new(), peeked: None, warnings: Vec::new() }
+        Self {
+            text,
+            at,
+            line,
+            dialect,
+            depth: 0,
+            pending_heredocs: Vec::new(),
+            peeked: None,
+            brace_words_left: SHELL_WORDS,
+            warnings: Vec::new(),
+        }
     }
 
     /// The byte offset and line number.

@@ -4,15 +4,17 @@ mod input;
 
 use std::sync::Arc;
 
+use super::endless::{self, ZEROS_READ_SIZE};
 use super::{LINE_COST_FACTOR, State, ToolProcess};
 use crate::command::filter::parse::FileSelection;
-use crate::command::filter::{Filter, FilterCommand};
+use crate::command::filter::{Filter, FilterCommand, LINE_BYTES};
 use crate::fs::path;
 use crate::kernel::Kernel;
 use crate::kernel::descriptor::{OpenId, OpenMode, ReadOutcome};
 use crate::kernel::process::{HostPid, WaitReason};
 use crate::kernel::run::Step;
 use podlab_engine::{SimDuration, SimTime};
+use podlab_model::limits::TOOL_INPUT_BYTES;
 
 /// How often `tail -f` looks at its file.
 const FOLLOW_PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -22,10 +24,8 @@ const SCRIPT_SLICE_COST: u64 = 50_000;
 
 const READ_SIZE: usize = 4_096;
 
-const ZEROS_READ_SIZE: usize = 65_536;
-
-/// The most input that podlab stores for a filter that buffers everything.
-const BUFFERED_MAX: u64 = 1 << 20;
+/// The simulated memory of a filter when podlab stops storing its input.
+const HOG_START_BYTES: u64 = 1 << 20;
 
 /// The longest line that any filter buffers.
 const LINE_MAX: usize = 8 << 20;
@@ -49,7 +49,8 @@ pub(super) struct Stream {
     searched: usize,
     error_code: i32,
     is_bytewise: bool,
-    bytes_read: u64,
+    /// What a filter that buffers all input holds.
+    buffered_bytes: u64,
 }
 
 impl Stream {
@@ -82,8 +83,22 @@ impl Stream {
             searched: 0,
             error_code: 0,
             is_bytewise,
-            bytes_read: 0,
+            buffered_bytes: 0,
         }
+    }
+
+    pub(super) fn held_bytes(&self) -> usize {
+        self.buffered_bytes as usize + self.line_buffer.len() + self.filter.held_bytes()
+    }
+
+    pub(super) fn only_hashes(&self) -> bool {
+        matches!(self.filter, Filter::Checksum(_))
+    }
+
+    /// Whether nothing that it does with endless input can ever be seen.
+    fn has_no_effect(&self, host: HostPid, kernel: &Kernel<'_>) -> bool {
+        let passes_on = matches!(self.filter, Filter::Cat | Filter::Tr { .. } | Filter::Base64(_) | Filter::Od(_));
+        self.tee.is_empty() && (self.filter.only_sums_up() || passes_on && endless::is_output_lost(host, kernel))
     }
 
     /// Feeds complete lines until the filter is busy. Returns `false` if it needs no more.
@@ -138,7 +153,7 @@ impl ToolProcess {
     pub(super) fn step_filter(&mut self, host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
         let State::Filter(stream) = &mut self.state else { return None };
         if stream.filter.is_out_of_memory() {
-            return self.become_memory_hog(BUFFERED_MAX);
+            return self.give_up_storing(HOG_START_BYTES, kernel);
         }
         if stream.filter.is_busy() {
             // A looping script is charged like a read.
@@ -150,6 +165,9 @@ impl ToolProcess {
             return self.stop_reading(host, kernel);
         }
         let Some(input) = stream.input else { return self.next_input(host, kernel) };
+        if endless::is_endless(input, kernel) && stream.has_no_effect(host, kernel) {
+            return endless::burn_a_while(host, kernel);
+        }
         match kernel.read(input, READ_SIZE) {
             Ok(ReadOutcome::Bytes(bytes)) => self.on_bytes(&bytes, host, kernel),
             Ok(ReadOutcome::Zeros) => self.on_zeros(host, kernel),
@@ -168,10 +186,12 @@ impl ToolProcess {
     fn on_bytes(&mut self, bytes: &[u8], host: HostPid, kernel: &mut Kernel<'_>) -> Option<Step> {
         let State::Filter(stream) = &mut self.state else { return None };
         self.uncharged_bytes += bytes.len() as u64;
-        stream.bytes_read += bytes.len() as u64;
-        if stream.bytes_read > BUFFERED_MAX && stream.filter.buffers_all_input() {
-            // From here on only memory use is simulated.
-            return self.become_memory_hog(BUFFERED_MAX);
+        if stream.filter.buffers_all_input() {
+            let lines = if stream.is_bytewise { 0 } else { bytes.iter().filter(|byte| **byte == b'\n').count() };
+            stream.buffered_bytes += (bytes.len() + lines * LINE_BYTES) as u64;
+            if stream.buffered_bytes > TOOL_INPUT_BYTES {
+                return self.give_up_storing(HOG_START_BYTES, kernel);
+            }
         }
         for open in &stream.tee {
             let _unwritten = kernel.write(*open, bytes);
@@ -182,7 +202,7 @@ impl ToolProcess {
         }
         self.uncharged_bytes += bytes.len() as u64 * (LINE_COST_FACTOR - 1);
         stream.line_buffer.extend_from_slice(bytes);
-        if stream.line_buffer.len() > LINE_MAX { self.become_memory_hog(LINE_MAX as u64) } else { None }
+        if stream.line_buffer.len() > LINE_MAX { self.give_up_storing(LINE_MAX as u64, kernel) } else { None }
     }
 
     /// `/dev/zero`: an endless line.
@@ -195,7 +215,10 @@ impl ToolProcess {
                 stream.filter.feed_bytes(&vec![0; count], &mut self.unwritten[0]);
                 if stream.filter.is_done() { self.stop_reading(host, kernel) } else { None }
             }
-            Filter::Cat | Filter::Head(_) => self.finish(1, "podlab does not model endless zeros here"),
+            Filter::Cat | Filter::Tr { .. } | Filter::TailBytes(..) => {
+                self.on_bytes(&vec![0; ZEROS_READ_SIZE], host, kernel)
+            }
+            Filter::Head(_) => self.finish(1, "podlab does not model endless zeros here"),
             // The others keep the whole line in memory.
             _ => self.become_memory_hog(0),
         }
@@ -211,6 +234,12 @@ impl ToolProcess {
             return None;
         }
         Some(Step::Wait(WaitReason::Time, Some(now + FOLLOW_PERIOD)))
+    }
+
+    fn give_up_storing(&mut self, bytes: u64, kernel: &mut Kernel<'_>) -> Option<Step> {
+        let name = &self.tool.name;
+        kernel.explain_limit(&format!("{name} holds more than podlab stores; from here on it only takes memory"));
+        self.become_memory_hog(bytes)
     }
 
     /// Simulates unbounded buffering: memory use grows from `bytes`, and no output follows.
