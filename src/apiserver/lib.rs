@@ -30,6 +30,7 @@ mod field_path;
 pub mod flow_control;
 mod go_json;
 pub mod health;
+mod held_bytes;
 mod managed_fields;
 mod object_cell;
 mod options;

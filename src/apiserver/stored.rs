@@ -10,6 +10,7 @@ use podlab_etcd::{KeyValue, Revision, Value};
 use podlab_model::pod_event::StoredPodEvent;
 use podlab_model::{Kind, Meta, Object, ObjectKey, Resource};
 
+use super::held_bytes;
 use super::managed_fields::Ownership;
 use super::object_cell::ObjectCell;
 
@@ -38,6 +39,7 @@ struct Inner {
     cause: CauseId,
     ownership: Ownership,
     size: u64,
+    held_bytes: u32,
 }
 
 #[derive(Debug)]
@@ -57,13 +59,19 @@ impl Stored {
 
     #[must_use]
     pub fn with_ownership(record: Record, cause: CauseId, ownership: Ownership) -> Self {
-        let size = estimate_size(&record);
+        let (size, held_bytes) = match &record {
+            Record::Object(object) => {
+                let data = data_size(object);
+                (estimate_size(object, data), held_bytes::of(object, data))
+            }
+            _ => (RECORD_SIZE, 0),
+        };
         let content = match record {
             Record::Object(object) => Content::Object(ObjectCell::new(object)),
             Record::Allocation(holder) => Content::Allocation(Box::new(holder)),
             Record::Deletion(key) => Content::Deletion(Box::new(key)),
         };
-        Self(Arc::new(Inner { content, cause, ownership, size }))
+        Self(Arc::new(Inner { content, cause, ownership, size, held_bytes }))
     }
 
     pub(crate) fn of_event(event: StoredPodEvent, cause: CauseId, ownership: Ownership) -> Self {
@@ -72,13 +80,14 @@ impl Stored {
             cause,
             ownership,
             size: EVENT_SIZE,
+            held_bytes: 0,
         }))
     }
 
     /// A value of `size` bytes that another client of etcd wrote.
     #[must_use]
     pub fn opaque(size: u64, cause: CauseId) -> Self {
-        Self(Arc::new(Inner { content: Content::Opaque, cause, ownership: Ownership::default(), size }))
+        Self(Arc::new(Inner { content: Content::Opaque, cause, ownership: Ownership::default(), size, held_bytes: 0 }))
     }
 
     #[must_use]
@@ -178,6 +187,10 @@ impl Value for Stored {
     fn size(&self) -> u64 {
         self.0.size
     }
+
+    fn held_bytes(&self) -> u64 {
+        self.0.held_bytes.into()
+    }
 }
 
 /// A copy of the object with this resourceVersion.
@@ -187,9 +200,8 @@ pub(super) fn with_revision(object: &Object, revision: Revision) -> Object {
     object
 }
 
-/// The approximate protobuf size in bytes: a typical size for the kind, plus data, labels and annotations.
-fn estimate_size(record: &Record) -> u64 {
-    let Record::Object(object) = record else { return RECORD_SIZE };
+/// The approximate protobuf size in bytes: a typical size for the kind, plus its [`data_size`].
+fn estimate_size(object: &Object, data_size: usize) -> u64 {
     let typical = match object.kind() {
         Kind::IPAddress | Kind::ServiceCIDR => return RECORD_SIZE,
         Kind::Pod => 2_600,
@@ -199,6 +211,11 @@ fn estimate_size(record: &Record) -> u64 {
         Kind::Event => EVENT_SIZE,
         _ => 300,
     };
+    typical + data_size as u64
+}
+
+/// The bytes of data, labels and annotations.
+fn data_size(object: &Object) -> usize {
     let map_size = |map: &std::collections::BTreeMap<String, String>| -> usize {
         map.iter().map(|(key, value)| key.len() + value.len()).sum()
     };
@@ -209,5 +226,5 @@ fn estimate_size(record: &Record) -> u64 {
         Object::Secret(secret) => secret.data.iter().flatten().map(|(key, value)| key.len() + value.0.len()).sum(),
         _ => 0,
     };
-    typical + (data + map_size(object.label_map()) + object.common().annotations.as_ref().map_or(0, map_size)) as u64
+    data + map_size(object.label_map()) + object.common().annotations.as_ref().map_or(0, map_size)
 }

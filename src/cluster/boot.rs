@@ -24,6 +24,7 @@ use crate::fast_start::FastStart;
 use crate::host::Hosts;
 use crate::index::{ControlPlaneIndex, IndexVec, NodeIndex};
 use crate::kubectl::Kubectl;
+use crate::limits::Limits;
 use crate::monitoring::Monitoring;
 use crate::networking::Networking;
 use crate::nodes::Nodes;
@@ -70,6 +71,7 @@ impl Cluster {
             storage: Storage::new(signing_key(&spec, seed), &spec.disks),
             kubectl: Kubectl::new(spec.kubeconfig()),
             external: ExternalClients::default(),
+            limits: Limits::default(),
             steps: 0,
             fast_start: FastStart::default(),
             spec: Arc::new(spec),
@@ -252,6 +254,7 @@ impl Cluster {
             streams: BTreeMap::new(),
         };
         self.nodes.push(node);
+        self.raise_limits(pool);
         self.install_host_files(index, pool);
     }
 

@@ -10,6 +10,7 @@ use podlab_kubectl::kubeconfig::Kubeconfig;
 use podlab_kubectl::ssh::SshRequest;
 use podlab_kubectl::{Defaults, Invocation, Reply, Step, StreamName, Workspace};
 use podlab_kubelet::{StreamId, StreamInput};
+use podlab_model::limits::OUTPUT_BYTES;
 
 use crate::actor::ActorId;
 use crate::host::ssh;
@@ -17,6 +18,9 @@ use crate::state::Cluster;
 
 /// Invocations from this number on belong to a scenario or a fault. They run as the administrator, whoever the learner is.
 pub const SCRIPTED_INVOCATIONS: u64 = 1 << 40;
+
+/// The exit code after SIGINT.
+const INTERRUPTED: i32 = 130;
 
 /// The learner's kubectl.
 #[derive(Clone)]
@@ -30,6 +34,10 @@ pub(crate) struct Kubectl {
 impl Kubectl {
     pub(crate) fn new(config: Kubeconfig) -> Self {
         Self { config: Arc::new(config), invocations: BTreeMap::new(), written_files: Vec::new() }
+    }
+
+    pub(crate) fn output_bytes(&self) -> u64 {
+        self.invocations.values().map(|running| running.output.len() as u64).sum()
     }
 
     pub(crate) fn new_invocation(&self, number: u64, line: &str, workspace: Workspace) -> Invocation {
@@ -155,6 +163,12 @@ impl Cluster {
 
     pub(crate) fn call_kubectl(&mut self, number: u64, incoming: Option<Incoming>) {
         let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
+        if matches!(incoming, Some(Incoming::Stream { .. })) && running.output.len() > OUTPUT_BYTES {
+            let size = OUTPUT_BYTES >> 20;
+            running.output +=
+                &format!("\npodlab: the command is interrupted after {size} MiB of output, its own limit\n");
+            return self.apply_kubectl_steps(number, vec![Step::Exit { code: INTERRUPTED }]);
+        }
         let reply = match incoming {
             // Translate call IDs to kubectl's own request IDs.
             Some(Incoming::Response { ticket: call_id, outcome }) => {

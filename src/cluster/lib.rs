@@ -6,7 +6,7 @@
 //! Reading order:
 //! 1. The cluster and its event loop: [`spec`], [`state`], [`index`], [`actor`], [`signal`], [`input`], [`boot`], [`step`].
 //! 2. Its parts, each a field of [`Cluster`]: `control_plane`, `nodes`, `networking`, `monitoring`, `storage`, [`kubectl`],
-//!    [`external`], `pki`, `host`, [`hall`]. An `impl Cluster` in a part's module connects that part to the others.
+//!    [`external`], `pki`, `host`, `limits`, [`hall`]. An `impl Cluster` in a part's module connects that part to the others.
 //! 3. Operations on the whole cluster: [`fault`], [`view`], [`access`], [`explain`], [`trace`].
 
 pub mod access;
@@ -23,6 +23,7 @@ mod host;
 pub mod index;
 pub mod input;
 pub mod kubectl;
+mod limits;
 mod monitoring;
 mod networking;
 mod node_pool;
@@ -47,6 +48,7 @@ pub use control_plane::server_options::ApiServerSpec;
 pub use external::streams;
 pub use fault::{ComponentName, Fault, FaultError};
 pub use input::{ForwardedRequest, Input};
+pub use limits::ExceededLimit;
 pub use networking::dns::NameServerState;
 pub use networking::fabric::MachineNetwork;
 pub use nodes::node::ClusterNode;

@@ -12,6 +12,7 @@ use crate::hall::Hall;
 use crate::host::Hosts;
 use crate::index::IndexVec;
 use crate::kubectl::Kubectl;
+use crate::limits::Limits;
 use crate::monitoring::Monitoring;
 use crate::networking::Networking;
 use crate::nodes::Nodes;
@@ -40,6 +41,7 @@ pub struct Cluster {
     pub(crate) storage: Storage,
     pub(crate) kubectl: Kubectl,
     pub(crate) external: ExternalClients,
+    pub(crate) limits: Limits,
 }
 
 impl Cluster {

@@ -34,7 +34,10 @@ impl Cluster {
             Signal::Start { actor, incarnation } => self.on_start(actor, incarnation),
             Signal::MachineWake(node_index) => self.on_machine_wake(node_index),
             Signal::Hop(hop) => self.on_hop(*hop),
-            Signal::BalancerCheck => self.on_balancer_check(),
+            Signal::BalancerCheck => {
+                self.on_balancer_check();
+                self.review_limits();
+            }
             Signal::HallTick => self.on_hall_tick(),
             Signal::Load(load) => self.on_load(load),
             Signal::Heapster(index) => self.on_heapster(index),

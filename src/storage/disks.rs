@@ -6,7 +6,7 @@ use std::sync::Arc;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use podlab_machine::fs::{Directory, Node};
+use podlab_machine::fs::{Census, Directory, Node};
 use podlab_machine::{Machine, VolumeHandle, VolumeOptions};
 use podlab_model::Quantity;
 use podlab_model::metav1::WireQuantity;
@@ -183,6 +183,19 @@ impl Disks {
         {
             mounts.retain(|_, mount| mount.disk != disk);
         }
+    }
+
+    /// What the snapshots, and the disks that no machine has mounted, take of the host's memory.
+    #[must_use]
+    pub fn detached_bytes(&self) -> u64 {
+        let mounted: BTreeSet<&DiskId> = self.mounts.values().flat_map(BTreeMap::values).map(|it| &it.disk).collect();
+        let detached = self.disks.iter().filter(|(id, _)| !mounted.contains(id)).map(|(_, disk)| disk);
+
+        let mut census = Census::default();
+        for disk in detached.chain(self.snapshots.values()) {
+            census.add(&disk.contents, None);
+        }
+        census.bytes()
     }
 
     /// Adds a user on this machine. The first one copies the disk's contents to the machine.

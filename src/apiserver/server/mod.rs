@@ -3,12 +3,13 @@
 //! A write is first attempted on the cached state. If it is rejected, or etcd reports that the object has changed, it is
 //! retried on the live state (upstream's `GuaranteedUpdate` with its cached first try).
 //!
-//! Reading order: this file, `access`, `pending`, `read`, `write`, `webhooks`, `conversions`, `delete_collection`, `event_lease`, `timers`.
+//! Reading order: this file, `access`, `pending`, `read`, `write`, `limits`, `webhooks`, `conversions`, `delete_collection`, `event_lease`, `timers`.
 
 mod access;
 mod conversions;
 mod delete_collection;
 mod event_lease;
+mod limits;
 mod pending;
 mod read;
 mod timers;
@@ -42,6 +43,7 @@ use super::watch::Watches;
 
 use delete_collection::CollectionDeletion;
 use event_lease::EventLease;
+use limits::StoreLimits;
 use pending::{Pending, Stage};
 use timers::Timer;
 
@@ -77,6 +79,7 @@ pub struct ApiServer {
     admission_cache: AdmissionCache,
     interner: PodInterner,
     pack_queue: PackQueue,
+    limits: StoreLimits,
     gates: FeatureGates,
     is_fast_start: bool,
     /// Whether any admission webhook or policy exists; `None` after invalidation.
@@ -110,6 +113,7 @@ impl ApiServer {
             admission_cache: AdmissionCache::default(),
             interner: PodInterner::default(),
             pack_queue: PackQueue::default(),
+            limits: StoreLimits::default(),
             gates: FeatureGates::default(),
             is_fast_start: false,
             dynamic_admission_cache: None,

@@ -112,7 +112,10 @@ impl ApiServer {
             return self.call_webhooks(pending, is_live, ctx);
         }
         match step {
-            Ok(Step::Write(write)) => self.propose_next(pending, write, ctx),
+            Ok(Step::Write(write)) => match self.limits.check(&write, current, ctx.store) {
+                Ok(()) => self.propose_next(pending, write, ctx),
+                Err(status) => self.reject(&pending, status, ctx),
+            },
             Ok(Step::Respond(payload)) if is_live || pending.inbound.request.options.dry_run => {
                 self.respond_converted(pending, Ok(payload), ctx);
             }

@@ -88,6 +88,10 @@ impl Cluster {
         let store = control_plane.etcd.store();
         let mut ctx = podlab_apiserver::Ctx { now: self.now, store, trace: &mut self.trace, effects };
         call(&mut control_plane.server, &mut ctx);
+
+        if let Some(limit) = control_plane.server.take_exceeded_limit() {
+            self.note_exceeded(limit);
+        }
     }
 
     /// Exchanges effects between a member and its API server until neither produces more.

@@ -66,6 +66,9 @@ impl Cluster {
     }
 
     pub(crate) fn schedule_machine_wake(&mut self, index: NodeIndex) {
+        // First, because a container that is killed for podlab's limits leaves events.
+        self.measure_if_due(index);
+
         let now = self.now;
         let entry = &self.nodes[index];
         let wanted = entry.machine.next_at().map(|at| at.max(now));

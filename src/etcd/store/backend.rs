@@ -13,11 +13,12 @@ pub struct Backend {
     used: u64,
     file: u64,
     quota: u64,
+    pub(super) held_bytes: u64,
 }
 
 impl Backend {
     pub(super) fn new() -> Self {
-        Self { used: 0, file: EMPTY_SIZE, quota: QUOTA_DEFAULT }
+        Self { used: 0, file: EMPTY_SIZE, quota: QUOTA_DEFAULT, held_bytes: 0 }
     }
 
     /// Size of the file: `DB SIZE`.
@@ -36,6 +37,12 @@ impl Backend {
     #[must_use]
     pub fn quota(&self) -> u64 {
         self.quota
+    }
+
+    /// What the values take of the host's memory, as they report it; past revisions count until they are compacted.
+    #[must_use]
+    pub fn held_bytes(&self) -> u64 {
+        self.held_bytes
     }
 
     #[must_use]

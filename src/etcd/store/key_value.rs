@@ -32,6 +32,11 @@ impl fmt::Display for Revision {
 pub trait Value: Clone + Send + Sync {
     /// Bytes that the encoded value would take in the database.
     fn size(&self) -> u64;
+
+    /// Bytes of the host's memory that count towards [`Backend::held_bytes`](super::Backend::held_bytes).
+    fn held_bytes(&self) -> u64 {
+        0
+    }
 }
 
 /// A key with its present value.

@@ -117,6 +117,7 @@ impl<V: Value> Store<V> {
     ) -> OpResponse<V> {
         let revision = self.revision.next();
         self.backend.write(key.len() as u64 + value.size());
+        self.backend.held_bytes += value.held_bytes();
         let mut written = None;
         let previous = self.keys.insert_with(position, |previous| {
             // One copy of the key serves every version of it.
@@ -155,6 +156,7 @@ impl<V: Value> Store<V> {
         for event in superseded {
             if let Some(previous) = &event.previous {
                 self.backend.free(previous.key.len() as u64 + previous.value.size());
+                self.backend.held_bytes = self.backend.held_bytes.saturating_sub(previous.value.held_bytes());
             }
             if event.current.is_none() {
                 self.backend.free(event.key.len() as u64);
