@@ -45,6 +45,9 @@ pub(super) fn run(args: &args::Kubectl, out: &mut dyn Write, err: &mut dyn Write
     let invocation = 1;
     session.submit(Input::Kubectl { invocation, line, files: with_disk_files(lesson_files, paths)?.into(), stdin });
     let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
+    for exceeded in session.cluster().exceeded_limits() {
+        writeln!(std::io::stderr(), "warning: {exceeded}")?;
+    }
     let Some(running) = session.cluster().invocation(invocation) else {
         return Err(Failure::NotMet("the command did not start".into()));
     };

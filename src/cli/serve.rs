@@ -38,7 +38,7 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     Arc::make_mut(&mut Arc::make_mut(&mut scenario).file).spec.cluster.signing_key = Some(token_key::generate()?);
     let mut session = Session::open(scenario, args.seed).map_err(|error: SessionError| Failure::input(error))?;
     // There is no screen here on which to look back, and what old checkpoints hold grows with every write.
-    session.disable_checkpoints();
+    session.disable_history();
     let address = args.listen.unwrap_or_else(|| SocketAddr::from(([127, 0, 0, 1], 0)));
     let identity = Identity::new(address.ip()).map_err(Failure::input)?;
     let (sender, mut receiver) = session_channel::open();
@@ -57,7 +57,10 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     let stop = Arc::new(AtomicBool::new(false));
     stop_on_signal(&stop)?;
     read_faults(sender);
-    serving::serve(&mut session, &mut receiver, args.speed, &stop);
+    serving::serve_and_report(&mut session, &mut receiver, args.speed, &stop, &mut |exceeded| {
+        // The cluster is served on if nobody reads the warning.
+        drop(writeln!(std::io::stderr(), "warning: {exceeded}"));
+    });
     Ok(0)
 }
 

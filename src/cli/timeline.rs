@@ -4,6 +4,7 @@ use std::io::{self, Write};
 
 use serde_json::json;
 
+use podlab_cluster::ExceededLimit;
 use podlab_engine::SimTime;
 use podlab_model::core::Event;
 use podlab_scenario::run::{Run, TranscriptEntry};
@@ -15,6 +16,7 @@ pub struct Timeline {
     format: Format,
     revision: u64,
     entries: usize,
+    limits: usize,
     arrived_at: SimTime,
 }
 
@@ -22,7 +24,7 @@ impl Timeline {
     /// A timeline that begins with the run.
     #[must_use]
     pub fn new(format: Format, run: &Run) -> Self {
-        Self { format, revision: 0, entries: 0, arrived_at: run.lesson().arrived_at() }
+        Self { format, revision: 0, entries: 0, limits: 0, arrived_at: run.lesson().arrived_at() }
     }
 
     /// Prints what happened since the last call.
@@ -37,6 +39,9 @@ impl Timeline {
         let entries = &run.transcript()[self.entries..];
         lines.extend(entries.iter().map(|entry| (entry.at, self.entry(entry))));
         self.entries += entries.len();
+        let limits = &run.cluster().exceeded_limits()[self.limits..];
+        lines.extend(limits.iter().map(|exceeded| (exceeded.at, self.limit(exceeded))));
+        self.limits += limits.len();
         // The sort is stable: lines of one instant keep their order.
         lines.sort_by_key(|(at, _)| *at);
         lines.iter().try_for_each(|(_, line)| writeln!(out, "{line}"))
@@ -66,6 +71,16 @@ impl Timeline {
                 let (type_, reason) = (text(&event.type_), text(&event.reason));
                 format!("{at:>10}  {type_:<7}  {reason}  {object}  {}{again}", text(&event.message))
             }
+        }
+    }
+
+    fn limit(&self, exceeded: &ExceededLimit) -> String {
+        match self.format {
+            Format::Json => {
+                json!({"at": exceeded.at.as_micros(), "limit": exceeded.limit.name(), "message": exceeded.to_string()})
+                    .to_string()
+            }
+            Format::Text => format!("{:>10}  {exceeded}", exceeded.at),
         }
     }
 

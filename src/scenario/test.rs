@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use podlab_cluster::ExceededLimit;
 use podlab_engine::SimDuration;
 
 use super::goal::{Breakdown, Part};
@@ -105,7 +106,7 @@ fn check_unsolved(mut run: Run) -> Result<String, String> {
     if let Some((wrong, _)) = run.lesson().mistakes().next() {
         return Err(format!("the wrong answer {} is recognised although nothing was done", wrong.name));
     }
-    Ok(format!("still unsolved after {idle}{missed}"))
+    Ok(format!("still unsolved after {idle}{missed}{}", exceeded_limits(&run)))
 }
 
 /// Waits for the goals after the last command of a solution.
@@ -118,7 +119,7 @@ pub fn check_solution(run: &mut Run) -> Result<String, String> {
         if let Some((wrong, _)) = run.lesson().mistakes().find(|(_, mistake)| mistake.is_present) {
             return Err(format!("it is taken for the wrong answer {}", wrong.name));
         }
-        return Ok(format!("solved in {}", run.cluster().now().since(began_at)));
+        return Ok(format!("solved in {}{}", run.cluster().now().since(began_at), exceeded_limits(run)));
     }
     Err(format!("not solved: {}", progress_text(run)))
 }
@@ -161,8 +162,13 @@ fn parts_text(breakdown: &Breakdown, run: &Run) -> String {
     breakdown.evaluate(run.cluster(), run.lesson()).into_iter().map(line).collect()
 }
 
+fn exceeded_limits(run: &Run) -> String {
+    let line = |exceeded: &ExceededLimit| format!("\n  {} {exceeded}", exceeded.at);
+    run.cluster().exceeded_limits().iter().map(line).collect()
+}
+
 fn failed_commands(run: &Run) -> String {
-    let mut text = String::new();
+    let mut text = exceeded_limits(run);
     let failed = run.transcript().iter().filter(|entry| entry.code != 0);
     for entry in failed {
         text.push_str(&format!("\n  {} `{}` exit {}: {}", entry.at, entry.command, entry.code, entry.output.trim()));

@@ -15,6 +15,7 @@ const COUNT_MAX: usize = 96;
 const OBJECTS_MAX: usize = 20_000;
 /// A node counts as so many Pods, because a checkpoint keeps the revisions of its Lease and status that etcd had then.
 const NODE_WEIGHT: usize = 5;
+const BYTES_PER_OBJECT: u64 = 10 << 10;
 /// The arrival and a recent one.
 const COUNT_MIN: usize = 2;
 
@@ -53,10 +54,13 @@ impl Checkpoints {
     }
 
     pub fn push(&mut self, checkpoint: Checkpoint) {
-        let objects = NODE_WEIGHT * checkpoint.cluster.nodes().len() + checkpoint.cluster.count_of(Kind::Pod);
+        let cluster = &checkpoint.cluster;
+        // Files and logs that keep changing are in every checkpoint anew.
+        let data = (cluster.held_bytes() / BYTES_PER_OBJECT) as usize;
+        let objects = (NODE_WEIGHT * cluster.nodes().len() + cluster.count_of(Kind::Pod)).max(data);
         let count_max = (OBJECTS_MAX / objects.max(1)).clamp(COUNT_MIN, COUNT_MAX);
         self.interval = self.interval.max(INTERVAL * (COUNT_MAX / count_max) as u64);
-        if self.all.len() >= count_max {
+        while self.all.len() >= count_max {
             // The first one is the start of the session and always stays.
             let mut index = 0;
             self.all.retain(|_| {

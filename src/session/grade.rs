@@ -87,6 +87,9 @@ impl Grade {
                 header.podlab
             )
         });
+        let limits = session.cluster().exceeded_limits().iter();
+        let limits =
+            limits.map(|exceeded| format!("after {} s: {exceeded}", exceeded.at.since(lesson.arrived_at()).as_secs()));
         let score = lesson.score();
         Ok(Self {
             person: class.person,
@@ -100,7 +103,7 @@ impl Grade {
             seconds: session.elapsed().as_secs(),
             goals,
             diverged_after_seconds: seconds,
-            notes: divergence.into_iter().collect(),
+            notes: divergence.into_iter().chain(limits).collect(),
             ..Self::default()
         })
     }

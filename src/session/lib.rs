@@ -56,7 +56,9 @@ pub use podlab_cluster::trace::{
     Source as TraceSource, Target as TraceTarget, Trace as RequestTrace, TraceHop, Waypoint,
 };
 pub use podlab_cluster::view::ComponentState;
-pub use podlab_cluster::{Cluster, ComponentName, ControlPlaneNode, Fault, Input, MachineNetwork, NameServerState};
+pub use podlab_cluster::{
+    Cluster, ComponentName, ControlPlaneNode, ExceededLimit, Fault, Input, MachineNetwork, NameServerState,
+};
 pub use podlab_controllers::replicaset::ranking::DeletionCriterion;
 pub use podlab_controllers::{BlockingPod, RollingUpdateStatus, RolloutStatus};
 pub use podlab_etcd::raft::Payload;

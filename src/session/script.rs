@@ -3,6 +3,7 @@
 //! The container is started as the kubelet would do it: the script is PID 1 of its own namespace, with a log and without a
 //! terminal.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::timed_event::TimedEvent;
@@ -11,8 +12,8 @@ pub use podlab_machine::Signal;
 use podlab_machine::fs::Directory;
 pub use podlab_machine::image::Dialect;
 use podlab_machine::{
-    Catalogue, ContainerConfig, ContainerId, LogStream, Machine, MachineConfig, MachineEventKind, Mount, MountSource,
-    SandboxConfig, VolumeHandle, VolumeOptions,
+    Catalogue, ContainerConfig, ContainerId, Ledger, LogStream, Machine, MachineConfig, MachineEventKind, Mount,
+    MountSource, SandboxConfig, VolumeHandle, VolumeOptions,
 };
 
 /// Where the script is mounted in the container.
@@ -69,6 +70,8 @@ impl Script {
         let mut signals = signals.into_iter().peekable();
         let (mut events, end) = (Vec::new(), SimTime::ZERO + self.timeout);
         let has_exited = |machine: &Machine| machine.container_status(id).is_none_or(|status| status.exit.is_some());
+        let mut ledger = Ledger::default();
+        let mut exceeded = BTreeSet::new();
         while !has_exited(&machine) {
             let sent_at = signals.peek().map_or(SimTime::MAX, |(at, _)| *at);
             let now = machine.next_at().unwrap_or(SimTime::MAX).min(sent_at);
@@ -82,12 +85,17 @@ impl Script {
                 }
                 _ => None,
             }));
+            if ledger.is_due(&machine) {
+                let news = ledger.measure(&mut machine, now).into_iter().filter(|limit| exceeded.insert(*limit));
+                events.extend(news.map(|limit| TimedEvent { at: now, what: ScriptEvent::Note(limit.message(0)) }));
+            }
             if let Some((at, signal)) = signals.next_if(|(at, _)| *at <= now)
                 && !has_exited(&machine)
             {
                 machine.signal(at, id, signal, CauseId::NONE).map_err(|error| error.to_string())?;
             }
         }
+        events.extend(rotation_note(&machine, id));
         events.extend(container_events(&machine, id));
         events.sort_by_key(|event| (event.at, matches!(event.what, ScriptEvent::Exit(..))));
         Ok(events)
@@ -133,6 +141,14 @@ impl Script {
         machine.start_container(SimTime::ZERO, id, none).map_err(|error| error.to_string())?;
         Ok(id)
     }
+}
+
+/// Says so if the log does not begin with the script's first line.
+fn rotation_note(machine: &Machine, id: ContainerId) -> Option<TimedScriptEvent> {
+    let log = &machine.container(id)?.log;
+    let lost = log.lines_written() - log.len() as u64;
+    let text = format!("the log was rotated, as by a kubelet; its first {lost} lines are gone");
+    (lost > 0).then_some(TimedEvent { at: SimTime::ZERO, what: ScriptEvent::Note(text) })
 }
 
 /// The log, the signals and the exit of a container.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use podlab_cluster::{Cluster, Fault, FaultError, Input, SpecError};
+use podlab_cluster::{Cluster, ExceededLimit, Fault, FaultError, Input, SpecError};
 use podlab_engine::journal::Entry;
 use podlab_engine::{Journal, SimDuration, SimTime};
 use podlab_scenario::{Lesson, LessonAction, Scenario};
@@ -50,6 +50,7 @@ pub struct Session {
     pub(super) cluster: Cluster,
     pub(super) lesson: Lesson,
     pub(super) journal: Journal<Input>,
+    pub(super) keeps_journal: bool,
     pub(super) branch: Branch,
     /// The indexes of the journal's entries that came from the scenario and not from the learner.
     pub(super) timeline_entries: BTreeSet<usize>,
@@ -93,6 +94,7 @@ impl Session {
             cluster,
             lesson,
             journal: Journal::new(),
+            keeps_journal: true,
             branch: Branch::default(),
             timeline_entries: BTreeSet::new(),
             checkpoints: Checkpoints::default(),
@@ -123,6 +125,12 @@ impl Session {
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
         self.past.as_ref().map_or(&self.cluster, |past| &past.cluster)
+    }
+
+    /// The last of podlab's own limits that was met up to the present, even while the past is viewed.
+    #[must_use]
+    pub fn exceeded_limit(&self) -> Option<ExceededLimit> {
+        self.cluster.exceeded_limit()
     }
 
     /// The lesson at the viewed instant.
@@ -303,7 +311,9 @@ impl Session {
         let now = self.cluster.now();
         // An input comes after everything else that is due at its instant, in a replay too.
         self.cluster.run_until(now);
-        self.journal.push(now, input.clone());
+        if self.keeps_journal {
+            self.journal.push(now, input.clone());
+        }
         if is_observe_note(&input) {
             return self.observe();
         }

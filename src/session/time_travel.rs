@@ -59,6 +59,13 @@ impl Session {
         self.checkpoints.disable();
     }
 
+    /// Keeps neither checkpoints nor later inputs, for a session that is never rewound or saved. Its memory then does not grow
+    /// with what clients send.
+    pub fn disable_history(&mut self) {
+        self.disable_checkpoints();
+        self.keeps_journal = false;
+    }
+
     #[deprecated(note = "renamed to `disable_checkpoints`")]
     pub fn keep_no_checkpoints(&mut self) {
         self.disable_checkpoints();

@@ -39,6 +39,8 @@ pub struct App {
     pub(super) notification: Option<Notification>,
     /// What the learner has been notified of.
     pub(super) notifier: LessonNotifier,
+    /// The last of podlab's own limits that the user has been told of.
+    pub(super) known_limit: Option<podlab_session::ExceededLimit>,
     pub(super) start: Start,
     pub(super) early_command: Option<EarlyCommand>,
     pub(super) area: Rect,
@@ -75,6 +77,7 @@ impl App {
             view: None,
             notification: None,
             notifier: LessonNotifier::default(),
+            known_limit: None,
             start,
             early_command: None,
             area: Rect::new(0, 0, 80, 24),
@@ -106,6 +109,7 @@ impl App {
         self.begin_attempt(&session, opening);
         self.host.close_connections();
         self.notifier = LessonNotifier::of(session.lesson());
+        self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
         let is_persistent = !self.attempts.is_viewing && self.lesson_list.open_at(session.scenario().name());
         self.sessions_opened += 1;
         self.active = Some(ActiveSession::new(session));
@@ -202,6 +206,7 @@ impl App {
         let is_progress = !self.attempts.is_viewing && self.lesson_list.record(active.session.lesson());
         let saved = if is_progress { self.lesson_list.save() } else { Ok(()) };
         self.notify_lesson_progress();
+        self.notify_exceeded_limit();
         if let Err(error) = saved {
             self.notify(error, Meaning::Bad);
         }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use podlab_cluster::ExceededLimit;
 use podlab_session::Session;
 
 use super::session_channel::SessionReceiver;
@@ -37,18 +38,37 @@ impl Speed {
 
 /// Runs the session until `stop` is set.
 pub fn serve(session: &mut Session, receiver: &mut SessionReceiver, speed: Speed, stop: &Arc<AtomicBool>) {
+    serve_and_report(session, receiver, speed, stop, &mut |_| {});
+}
+
+/// Like [`serve`], and calls `report` whenever the cluster meets one of podlab's own limits.
+pub fn serve_and_report(
+    session: &mut Session,
+    receiver: &mut SessionReceiver,
+    speed: Speed,
+    stop: &Arc<AtomicBool>,
+    report: &mut dyn FnMut(&ExceededLimit),
+) {
+    let mut reported = 0;
+    let goes_on = |session: &Session| {
+        let limits = session.cluster().exceeded_limits();
+        limits.iter().skip(reported).for_each(&mut *report);
+        reported = limits.len();
+        !stop.load(Ordering::Relaxed)
+    };
+
     match speed {
         Speed::Times(times) => {
             session.pace_mut().set_speed((times * 1_000.0) as u64);
-            follow_real_time(session, receiver, stop);
+            follow_real_time(session, receiver, goes_on);
         }
-        Speed::Max => run_at_max_speed(session, receiver, stop),
+        Speed::Max => run_at_max_speed(session, receiver, goes_on),
     }
 }
 
-fn follow_real_time(session: &mut Session, receiver: &mut SessionReceiver, stop: &Arc<AtomicBool>) {
+fn follow_real_time(session: &mut Session, receiver: &mut SessionReceiver, mut goes_on: impl FnMut(&Session) -> bool) {
     let mut last = now();
-    while !stop.load(Ordering::Relaxed) {
+    while goes_on(session) {
         let catch_up = |session: &mut Session| {
             let instant = now();
             let elapsed = u64::try_from(instant.duration_since(last).as_micros()).unwrap_or(u64::MAX);
@@ -70,8 +90,8 @@ fn until_next(session: &Session) -> Duration {
     Duration::from_micros(micros).min(SLEEP_MAX)
 }
 
-fn run_at_max_speed(session: &mut Session, receiver: &mut SessionReceiver, stop: &Arc<AtomicBool>) {
-    while !stop.load(Ordering::Relaxed) {
+fn run_at_max_speed(session: &mut Session, receiver: &mut SessionReceiver, mut goes_on: impl FnMut(&Session) -> bool) {
+    while goes_on(session) {
         // The cluster sees a call only once simulated time has reached it, so check both.
         if receiver.has_callers() || session.cluster().has_open_calls() {
             for _ in 0..BURST {

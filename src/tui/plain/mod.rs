@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 use crate::active_session::ActiveSession;
 use crate::app::App;
 use crate::console::ConsoleOutput;
+use crate::exceeded_limit;
 use crate::screen::{ScreenName, terminal_io};
 use crate::ui_command::{EditResult, UiCommand};
 use crate::widget::terminal_buffer::TerminalBuffer;
@@ -30,6 +31,8 @@ pub struct PlainMode {
     /// Whether the last command was `keys`: then the screen that it opened gets the next keys.
     is_on_screen: bool,
     printed_class_status: Vec<String>,
+    /// How many of the limits that the cluster has met are printed.
+    printed_limits: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,6 +69,12 @@ impl PlainMode {
         self.printed_parts = parts.into_iter().collect();
         blocks.extend(self.new_output(active));
         blocks.extend(story);
+
+        let limits = active.session.cluster().exceeded_limits();
+        for exceeded in limits.iter().skip(self.printed_limits) {
+            blocks.push(Block::Text(exceeded_limit::plain_text(exceeded, &active.session, &app.locale)));
+        }
+        self.printed_limits = limits.len();
         blocks
     }
 
