@@ -50,6 +50,8 @@ mod kubectl;
 mod large_cluster;
 /// Every scenario against its solutions and wrong answers.
 mod lessons;
+/// podlab's own limits, log rotation, and tools that never end.
+mod limits;
 /// Static Pod manifests and node shutdown.
 mod machines;
 /// Metrics, from the container to the autoscaler.

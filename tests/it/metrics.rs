@@ -7,7 +7,7 @@ use podlab::network::LoadSpec;
 
 use crate::ha::{cluster_with, kubectl};
 
-fn cluster(addons: Vec<Addon>) -> Cluster {
+pub(crate) fn cluster(addons: Vec<Addon>) -> Cluster {
     let mut cluster = cluster_with(1, 2, 1, |spec| spec.addons = addons);
     cluster.run_until(SimTime::from_secs(60));
     cluster

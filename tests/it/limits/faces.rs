@@ -1,0 +1,144 @@
+//! How the app and the commands of the program tell of a limit.
+
+use podlab::cli::attempt_folder::AttemptFolder;
+
+use super::FILL_FILES;
+use crate::app::{assert_shows, at_home, press};
+
+fn run_filler() -> String {
+    format!("run filler --image=busybox:1.36 -- sh -c \"{FILL_FILES}; sleep 1d\"")
+}
+
+#[test]
+fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
+    let folder = tempfile::tempdir().unwrap();
+    let started = || {
+        let mut app = at_home();
+        app.keep_attempts_in(Box::new(AttemptFolder::new(folder.path().to_owned())));
+        app
+    };
+
+    let mut app = started();
+    let screen = press(&mut app, &format!("enter wait:1s ; '{}' enter wait:15s", run_filler()));
+    assert!(screen.contains("podlab's own limit is reached: 256 MiB of files and logs"), "{screen}");
+    assert!(screen.contains("space goes on"), "{screen}");
+    assert!(app.session().unwrap().pace().is_paused());
+    let exceeded = app.session().unwrap().exceeded_limit();
+    drop(app);
+
+    let mut app = started();
+    assert_shows(&mut app, "enter wait:500ms", "You are back at");
+    assert_eq!(app.session().unwrap().exceeded_limit(), exceeded);
+
+    assert_shows(&mut app, "{ r", "Rewound");
+    assert_shows(&mut app, "space wait:15s ; 'get pod filler' enter wait:1s", "NotFound");
+    assert_eq!(app.session().unwrap().exceeded_limit(), None);
+}
+
+/// The shipped program under a cap on memory, which only Linux enforces.
+#[cfg(target_os = "linux")]
+mod capped {
+    use std::io::{BufRead, BufReader, Write};
+    use std::path::Path;
+    use std::process::{Command, Stdio};
+
+    use super::*;
+    use crate::shipped::program;
+
+    /// 2 GiB of address space, of which the allocator reserves one at a time, and five minutes of processor time.
+    fn podlab(folder: &Path, arguments: &[&str]) -> Command {
+        let mut command = Command::new("sh");
+        command.args(["-c", "ulimit -v 2097152 && ulimit -t 300 && exec \"$@\"", "sh"]).arg(program()).args(arguments);
+        command.current_dir(folder).env("PODLAB_DATA", folder).env("LANG", "C.UTF-8");
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command
+    }
+
+    /// Standard output, then standard error.
+    fn output(mut command: Command, input: &str) -> String {
+        let mut child = command.spawn().unwrap();
+        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+        let output = child.wait_with_output().unwrap();
+
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(output.status.code().is_some(), "{}\n{text}", output.status);
+        text
+    }
+
+    const MESSAGE: &str = "podlab holds at most 256 MiB of files and logs";
+
+    #[test]
+    fn run_and_sh_print_the_limit_and_go_on() {
+        let folder = tempfile::tempdir().unwrap();
+        let script = format!("kubectl {}\nwait 15s\nkubectl delete pod filler --now\n", run_filler());
+        std::fs::write(folder.path().join("script"), script).unwrap();
+
+        let printed = output(podlab(folder.path(), &["run", "hello-pod", "--do", "script", "--until", "1s"]), "");
+        assert!(printed.contains(MESSAGE) && printed.contains("pod \"filler\" deleted"), "{printed}");
+
+        let printed = output(podlab(folder.path(), &["sh", "-c", FILL_FILES]), "");
+        assert!(printed.contains(MESSAGE), "{printed}");
+    }
+
+    #[test]
+    fn kubectl_warns() {
+        let folder = tempfile::tempdir().unwrap();
+        let run = [
+            "kubectl",
+            "--",
+            "run",
+            "a",
+            "-i",
+            "--restart=Never",
+            "--image=busybox:1.36",
+            "--",
+            "sh",
+            "-c",
+            FILL_FILES,
+        ];
+        let printed = output(podlab(folder.path(), &run), "");
+        assert!(printed.contains(&format!("warning: {MESSAGE}")), "{printed}");
+    }
+
+    #[test]
+    fn the_plain_mode_names_the_way_back_and_the_grade_has_a_note() {
+        let folder = tempfile::tempdir().unwrap();
+        let lines = format!("wait 5s\n{}\nwait 15s\nquit\n", run_filler());
+        let printed = output(podlab(folder.path(), &["play", "--plain", "hello-pod"]), &lines);
+        assert!(printed.contains("Type `rewind 16s` to go back to before your last action"), "{printed}");
+
+        let printed = output(podlab(folder.path(), &["grade", "-o", "json", "attempts"]), "");
+        assert!(printed.contains(MESSAGE), "{printed}");
+
+        let printed = output(podlab(folder.path(), &["play", "--plain", "hello-pod"]), "rewind 16s\nget pod filler\n");
+        assert!(printed.contains("NotFound"), "{printed}");
+    }
+
+    #[test]
+    fn serve_warns_and_keeps_answering() {
+        let Some(kubectl) = crate::wire::kubectl() else { return };
+        let folder = tempfile::tempdir().unwrap();
+        let arguments = ["serve", "--nodes", "1", "--like", "kubeadm", "--speed", "20", "--kubeconfig", "config"];
+        let mut command = podlab(folder.path(), &arguments);
+        // glibc reserves address space for each thread otherwise.
+        let mut server = command.env("MALLOC_ARENA_MAX", "1").spawn().unwrap();
+        let mut stdout = BufReader::new(server.stdout.take().unwrap());
+        stdout.read_line(&mut String::new()).unwrap();
+
+        let run = |arguments: &[&str]| {
+            let mut command = Command::new(&kubectl);
+            command.args(["--kubeconfig", "config"]).args(arguments).current_dir(folder.path());
+            command.env("HOME", folder.path()).output().unwrap().status.success()
+        };
+        let is_created = run(&["run", "filler", "--image=busybox:1.36", "--", "sh", "-c", FILL_FILES]);
+        let mut warning = String::new();
+        if is_created {
+            BufReader::new(server.stderr.take().unwrap()).read_line(&mut warning).unwrap();
+        }
+        let is_deleted = run(&["delete", "pod", "filler", "--now"]);
+        server.kill().unwrap();
+        server.wait().unwrap();
+
+        assert!(warning.contains(MESSAGE) && is_deleted, "{warning}");
+    }
+}
