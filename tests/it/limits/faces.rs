@@ -21,7 +21,7 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     let mut app = started();
     let screen = press(&mut app, &format!("enter wait:1s ; '{}' enter wait:15s", run_filler()));
     assert!(screen.contains("podlab's own limit is reached: 256 MiB of files and logs"), "{screen}");
-    assert!(screen.contains("space goes on"), "{screen}");
+    assert!(screen.contains("r rewinds there"), "{screen}");
     assert!(app.session().unwrap().pace().is_paused());
     let exceeded = app.session().unwrap().exceeded_limit();
     drop(app);
