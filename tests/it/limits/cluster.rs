@@ -15,6 +15,15 @@ fn wait(cluster: &mut Cluster, seconds: u64) {
     cluster.run_until(cluster.now() + SimDuration::from_secs(seconds));
 }
 
+#[track_caller]
+fn wait_until(cluster: &mut Cluster, is_reached: impl Fn(&Cluster) -> bool) {
+    let end = cluster.now() + SimDuration::from_secs(1_200);
+    while !is_reached(cluster) {
+        assert!(cluster.now() < end, "it never happened");
+        cluster.run_until(cluster.now() + SimDuration::from_millis(100));
+    }
+}
+
 fn one_node() -> Cluster {
     let mut cluster = cluster(1, 1, 1);
     wait(&mut cluster, 20);
@@ -38,16 +47,13 @@ fn exceeded(cluster: &Cluster) -> Option<Limit> {
 fn a_million_replicas_stop_at_the_limit_and_can_be_scaled_down() {
     let mut cluster = one_node();
     // Without a scheduler each Pod is one write.
-    let manifest = "{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 1000000,
+    let manifest = "---\n{apiVersion: apps/v1, kind: ReplicaSet, metadata: {name: web}, spec: {replicas: 1000000,
         selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
         spec: {schedulerName: none, containers: [{name: web, image: nginx}]}}}}";
-    kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifest));
+    assert_eq!(kubectl_with_stdin(&mut cluster, "apply -f -", Some(manifest)), "replicaset.apps/web created\n");
 
     let max = Limit::Pods.for_nodes(1) as usize;
-    while exceeded(&cluster).is_none() {
-        wait(&mut cluster, 1);
-        assert!(cluster.count_of(Kind::Pod) < max + 500);
-    }
+    wait_until(&mut cluster, |cluster| exceeded(cluster).is_some() || cluster.count_of(Kind::Pod) > max + 500);
     assert_eq!(exceeded(&cluster), Some(Limit::Pods));
 
     let refusal = kubectl(&mut cluster, "run one-more --image=nginx");
@@ -55,9 +61,7 @@ fn a_million_replicas_stop_at_the_limit_and_can_be_scaled_down() {
     assert_eq!(kubectl(&mut cluster, "create configmap other"), "configmap/other created\n");
 
     kubectl(&mut cluster, &format!("scale replicaset web --replicas={}", max - 100));
-    while cluster.count_of(Kind::Pod) > max - 100 {
-        wait(&mut cluster, 1);
-    }
+    wait_until(&mut cluster, |cluster| cluster.count_of(Kind::Pod) <= max - 100);
     assert_eq!(kubectl(&mut cluster, "run one-more --image=nginx"), "pod/one-more created\n");
     assert_eq!(cluster.exceeded_limits().len(), 1);
 }
@@ -67,7 +71,7 @@ fn no_step_of_a_controller_grows_with_a_number_in_the_spec() {
     let mut cluster = one_node();
     let template = "metadata: {labels: {app: a}}, spec: {schedulerName: none, containers: [{name: a, image: nginx}]";
     let job = format!(
-        "{{apiVersion: batch/v1, kind: Job, metadata: {{name: a}}, spec: {{completionMode: Indexed, completions: 2000000000,
+        "---\n{{apiVersion: batch/v1, kind: Job, metadata: {{name: a}}, spec: {{completionMode: Indexed, completions: 2000000000,
           successPolicy: {{rules: [{{succeededIndexes: 0-1999999999}}]}}, template: {{{template}, restartPolicy: Never}}}}}}}}"
     );
     assert_eq!(kubectl_with_stdin(&mut cluster, "apply -f -", Some(&job)), "job.batch/a created\n");
@@ -75,16 +79,11 @@ fn no_step_of_a_controller_grows_with_a_number_in_the_spec() {
     assert_eq!(cluster.count_of(Kind::Pod), 1);
 
     let set = format!(
-        "{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, spec: {{replicas: 2000000000,
+        "---\n{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, spec: {{replicas: 2000000000,
           podManagementPolicy: Parallel, selector: {{matchLabels: {{app: a}}}}, template: {{{template}}}}}}}}}"
     );
     assert_eq!(kubectl_with_stdin(&mut cluster, "apply -f -", Some(&set)), "statefulset.apps/a created\n");
-    for _ in 0..100_000 {
-        if cluster.count_of(Kind::Pod) <= 600 {
-            cluster.step();
-        }
-    }
-    assert!(cluster.count_of(Kind::Pod) > 600);
+    wait_until(&mut cluster, |cluster| cluster.count_of(Kind::Pod) > 600);
 }
 
 #[test]
@@ -134,11 +133,7 @@ fn fork_bombs_in_many_pods_stop_at_the_limit() {
     let mut cluster = one_node();
     let script = "i=0; while [ $i -lt 120 ]; do sleep 1d & i=$((i+1)); done; wait";
     kubectl(&mut cluster, &format!("create deployment forks --image=busybox:1.36 --replicas=100 -- sh -c '{script}'"));
-    for _ in 0..60 {
-        if exceeded(&cluster).is_none() {
-            wait(&mut cluster, 1);
-        }
-    }
+    wait_until(&mut cluster, |cluster| exceeded(cluster).is_some());
     assert_eq!(exceeded(&cluster), Some(Limit::Processes));
 }
 

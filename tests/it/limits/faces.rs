@@ -26,6 +26,9 @@ fn the_app_pauses_opens_the_attempt_again_and_rewinds() {
     let exceeded = app.session().unwrap().exceeded_limit();
     drop(app);
 
+    let (_, grade) = crate::app::podlab(folder.path(), "grade -o json hello-pod-1.jsonl");
+    assert!(grade.contains("podlab holds at most 256 MiB of files and logs"), "{grade}");
+
     let mut app = started();
     assert_shows(&mut app, "enter wait:500ms", "You are back at");
     assert_eq!(app.session().unwrap().exceeded_limit(), exceeded);
@@ -101,16 +104,11 @@ mod capped {
     }
 
     #[test]
-    fn the_plain_mode_names_the_way_back_and_the_grade_has_a_note() {
+    fn the_plain_mode_names_the_way_back() {
         let folder = tempfile::tempdir().unwrap();
-        let lines = format!("wait 5s\n{}\nwait 15s\nquit\n", run_filler());
+        let lines = format!("wait 5s\n{}\nwait 15s\nrewind 16s\nget pod filler\n", run_filler());
         let printed = output(podlab(folder.path(), &["play", "--plain", "hello-pod"]), &lines);
         assert!(printed.contains("Type `rewind 16s` to go back to before your last action"), "{printed}");
-
-        let printed = output(podlab(folder.path(), &["grade", "-o", "json", "attempts"]), "");
-        assert!(printed.contains(MESSAGE), "{printed}");
-
-        let printed = output(podlab(folder.path(), &["play", "--plain", "hello-pod"]), "rewind 16s\nget pod filler\n");
         assert!(printed.contains("NotFound"), "{printed}");
     }
 
