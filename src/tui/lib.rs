@@ -31,6 +31,7 @@ pub mod assessment;
 pub mod attempts;
 pub mod author_pane;
 mod autosave;
+mod burst;
 pub mod cause_sentence;
 mod chinese_emphasis;
 pub mod class;

@@ -185,7 +185,10 @@ fn report_unknown_command(session: &mut Session<'_>, path: &[String]) -> Result<
 /// Commands within edit distance 2, or with `typed` as a prefix (cobra's `SuggestionsFor`).
 fn suggestions(typed: &str) -> Vec<&'static str> {
     let lower = typed.to_lowercase();
-    let near = |name: &&str| edit_distance(&lower, name) <= 2 || name.starts_with(&lower);
+    // The lengths are compared first, since a pasted word may have megabytes.
+    let letters = lower.chars().count();
+    let is_misspelt = |name: &str| letters <= name.len() + 2 && edit_distance(&lower, name) <= 2;
+    let near = |name: &&str| is_misspelt(name) || name.starts_with(&lower);
     let mut names: Vec<&'static str> = names().filter(near).collect();
     names.sort_unstable();
     names

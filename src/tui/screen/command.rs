@@ -14,6 +14,9 @@ use crate::widget::input::Input;
 use crate::widget::text;
 use podlab_model::{Kind, suggest};
 
+/// Longer than any command.
+const WORD_BYTES_MAX: usize = 100;
+
 #[derive(Default)]
 pub struct CommandLine {
     input: Input,
@@ -31,9 +34,13 @@ pub fn words() -> Vec<String> {
 }
 
 impl CommandLine {
+    fn typed_word(&self) -> String {
+        text::abridged(self.input.as_str().trim(), WORD_BYTES_MAX).to_lowercase()
+    }
+
     /// The commands that begin with the typed text, or have it as a short name.
     fn offers(&self) -> Vec<String> {
-        let typed = self.input.text().trim().to_lowercase();
+        let typed = self.typed_word();
         let by_short = Kind::from_word(&typed).map(|kind| kind.plural().to_owned());
         let begun = words().into_iter().filter(|word| word.starts_with(&typed));
         let mut offers: Vec<String> = by_short.into_iter().chain(begun).collect();
@@ -42,7 +49,7 @@ impl CommandLine {
     }
 
     fn run(&self, context: &ScreenContext<'_>) -> Vec<UiCommand> {
-        let typed = self.input.text().trim().to_lowercase();
+        let typed = self.typed_word();
         let first = self.offers().into_iter().next();
         match typed.as_str() {
             "" => return vec![UiCommand::Close],
@@ -100,7 +107,7 @@ impl Screen for CommandLine {
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
         Clear.render(area, buffer);
-        let typed = self.input.text();
+        let (typed, _) = self.input.window(usize::from(area.width).saturating_sub(3));
         let mut line = Line::from(vec![
             Span::styled(": ", context.style(Meaning::Key)),
             Span::styled(typed.clone(), context.style(Meaning::Input)),

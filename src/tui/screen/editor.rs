@@ -5,7 +5,7 @@ use ratatui::layout::Rect;
 use ratatui::widgets::Widget;
 use ratatui_textarea::{CursorMove, DataCursor, Input, Key, TextArea, WrapMode};
 
-use super::{Cover, Screen, ScreenName};
+use super::{Cover, PastedKeys, Screen, ScreenName};
 use crate::action::Action;
 use crate::event::{KeyCode, KeyEvent};
 use crate::screen_context::ScreenContext;
@@ -226,6 +226,10 @@ impl Screen for Editor {
 
     fn unsaved_edit(&self) -> Option<EditResult> {
         Some(EditResult { target: self.target.clone(), text: Some(self.text()) })
+    }
+
+    fn pasted_keys(&self) -> PastedKeys {
+        if self.is_leaving || self.is_aside { PastedKeys::None } else { PastedKeys::Lines }
     }
 
     fn cover(&self, _context: &ScreenContext<'_>) -> Cover {

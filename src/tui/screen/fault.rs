@@ -70,7 +70,7 @@ impl FaultPalette {
     pub(crate) fn options(&self, context: &ScreenContext<'_>) -> Vec<FaultOption> {
         let Some(cluster) = context.cluster() else { return Vec::new() };
         let mut options = Vec::new();
-        let wanted = self.filter.text().to_lowercase();
+        let wanted = self.filter.search_text().to_lowercase();
         let mut named: Vec<&str> = wanted.split_whitespace().chain(self.target.as_deref()).collect();
         named.dedup();
         // A hall has too many servers and Pods to list: only a server that is selected or typed appears.
@@ -322,12 +322,17 @@ impl Screen for FaultPalette {
                 }
                 vec![UiCommand::Handled]
             }
+            Action::Paste(pasted) => {
+                self.filter.insert(pasted);
+                self.cursor = 0;
+                vec![UiCommand::Handled]
+            }
             _ => Vec::new(),
         }
     }
 
     fn draw(&self, context: &ScreenContext<'_>, area: Rect, buffer: &mut Buffer) {
-        let typed = self.filter.text();
+        let (typed, _) = self.filter.window(area.width.into());
         let filter_text = if typed.is_empty() { context.text("fault-type") } else { format!("{typed}_") };
         let inside = pane::popup(buffer, area, context.theme, &format!("{}: {filter_text}", self.title(context)));
         let options = self.options(context);

@@ -39,12 +39,12 @@ impl Screen for Filter {
 
     fn update(&mut self, action: &Action, _context: &ScreenContext<'_>) -> Vec<UiCommand> {
         match action {
-            Action::Enter => vec![UiCommand::CloseWithText(self.input.text())],
+            Action::Enter => vec![UiCommand::CloseWithText(self.input.search_text())],
             Action::Back | Action::Interrupt => vec![UiCommand::CloseWithText(String::new())],
-            Action::Key(key) if self.input.key(key) => vec![UiCommand::SendText(self.input.text())],
+            Action::Key(key) if self.input.key(key) => vec![UiCommand::SendText(self.input.search_text())],
             Action::Paste(pasted) => {
                 self.input.insert(pasted);
-                vec![UiCommand::SendText(self.input.text())]
+                vec![UiCommand::SendText(self.input.search_text())]
             }
             _ => vec![UiCommand::Handled],
         }

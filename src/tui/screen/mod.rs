@@ -175,6 +175,15 @@ pub enum Cover {
     Line,
 }
 
+/// Which keys of a burst a screen can take as one paste.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PastedKeys {
+    None,
+    /// Characters. Enter and tab stay keys.
+    Line,
+    Lines,
+}
+
 pub trait Screen {
     fn name(&self) -> ScreenName;
 
@@ -190,6 +199,10 @@ pub trait Screen {
 
     /// Receives the text typed into a screen in front, such as a filter.
     fn receive_text(&mut self, _word: &str) {}
+
+    fn pasted_keys(&self) -> PastedKeys {
+        if self.name().takes_text() { PastedKeys::Line } else { PastedKeys::None }
+    }
 
     /// What an editor would save now.
     fn unsaved_edit(&self) -> Option<EditResult> {

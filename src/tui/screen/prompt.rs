@@ -51,7 +51,8 @@ impl Prompt {
     /// The text before the line being typed: `kubectl`, nothing for commands of the prompt itself, or an ellipsis when the line
     /// is scrolled.
     fn head(&self, context: &ScreenContext<'_>, columns: usize) -> &'static str {
-        let typed = self.input.text() + &self.suggested_rest(context).unwrap_or_default();
+        let start = text::split(self.input.as_str(), columns).0;
+        let typed = start.to_owned() + &self.suggested_rest(context).unwrap_or_default();
         let is_own = typed.split_whitespace().next().is_some_and(|word| completion::OWN_WORDS.contains(&word));
         let head = if is_own { "" } else { PROMPT };
         if self.input.is_scrolled(input_width(columns, head)) { context.theme.pick("… ", "~ ") } else { head }
@@ -59,10 +60,9 @@ impl Prompt {
 
     /// If the typed text is the beginning of the next command of the story: the rest of that command.
     fn suggested_rest(&self, context: &ScreenContext<'_>) -> Option<String> {
-        let typed = self.input.text();
-        let is_at_end = self.input.before().len() == typed.len();
-        let place = story_commands::next(context, &typed).filter(|_| is_at_end)?;
-        story_commands::all(context).get(place).and_then(|command| command.strip_prefix(&typed)).map(str::to_owned)
+        let typed = self.input.as_str();
+        let place = story_commands::next(context, typed).filter(|_| self.input.is_at_end())?;
+        story_commands::all(context).get(place).and_then(|command| command.strip_prefix(typed)).map(str::to_owned)
     }
 
     fn recall_history(&mut self, history_index: usize, console: &Console) {
@@ -213,12 +213,12 @@ impl Screen for Prompt {
                 self.input.insert(&self.suggested_rest(context).unwrap_or_default());
             }
             // Space in an empty line resumes time, as on other screens.
-            Action::Key(key) if key.code == KeyCode::Char(' ') && self.input.text().is_empty() => {
+            Action::Key(key) if key.code == KeyCode::Char(' ') && self.input.as_str().is_empty() => {
                 let is_still = active.session.pace().is_paused();
                 return vec![if is_still { UiCommand::Time(TimeCommand::TogglePause) } else { UiCommand::Handled }];
             }
             // `;` opens the prompt, which is already open.
-            Action::Key(key) if key.code == KeyCode::Char(';') && self.input.text().is_empty() => {}
+            Action::Key(key) if key.code == KeyCode::Char(';') && self.input.as_str().is_empty() => {}
             // `kubectl` is already shown before the line, so it is removed from typed and pasted text.
             Action::Key(key) => {
                 self.input.key(key);

@@ -13,6 +13,10 @@ use crate::widget::{output, text};
 
 /// Older commands are not laid out once there are this many lines, for speed.
 const LINES_MAX: usize = 2_000;
+/// A longer command is shown without its middle, since it is wrapped for every frame.
+const COMMAND_BYTES_MAX: usize = 4_096;
+/// Of the commands that wait, only the next ones are shown.
+const QUEUED_MAX: usize = 100;
 
 #[derive(Default)]
 pub struct Transcript {
@@ -71,9 +75,18 @@ fn styled(context: &ScreenContext<'_>, rows: Vec<String>, meaning: Meaning) -> V
 }
 
 fn queued_lines(context: &ScreenContext<'_>, active: &ActiveSession, columns: usize) -> Vec<Line<'static>> {
-    let rows =
-        |line| text::hanging("$ ", &format!("{}{line}  {}", program(line), context.text("prompt-queued")), columns);
-    styled(context, active.console.queued().flat_map(rows).collect(), Meaning::Muted)
+    let mut queued = active.console.queued();
+    let mut rows = Vec::new();
+    for line in queued.by_ref().take(QUEUED_MAX) {
+        let line = text::abridged(line, COMMAND_BYTES_MAX);
+        let noted = format!("{}{line}  {}", program(&line), context.text("prompt-queued"));
+        rows.extend(text::hanging("$ ", &noted, columns));
+    }
+
+    if let more @ 1.. = queued.count() {
+        rows.push(format!("$ +{more}  {}", context.text("prompt-queued")));
+    }
+    styled(context, rows, Meaning::Muted)
 }
 
 fn entry_lines(
@@ -82,8 +95,9 @@ fn entry_lines(
     entry: &ConsoleEntry,
     columns: usize,
 ) -> Vec<Line<'static>> {
-    let head = if matches!(entry.output, ConsoleOutput::Text(_)) { "" } else { program(&entry.line) };
-    let mut lines = styled(context, text::hanging(&format!("$ {head}"), &entry.line, columns), Meaning::Accent);
+    let line = text::abridged(&entry.line, COMMAND_BYTES_MAX);
+    let head = if matches!(entry.output, ConsoleOutput::Text(_)) { "" } else { program(&line) };
+    let mut lines = styled(context, text::hanging(&format!("$ {head}"), &line, columns), Meaning::Accent);
     let (printed, code) = match &entry.output {
         ConsoleOutput::Text(text) | ConsoleOutput::Undone(text) => (text.as_str(), Some(0)),
         ConsoleOutput::Invocation(number) => {

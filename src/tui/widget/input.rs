@@ -1,14 +1,19 @@
 //! A line of text that the user edits.
 
+use std::ops::Range;
+
 use crate::event::{KeyCode, KeyEvent};
 use unicode_segmentation::UnicodeSegmentation;
 use unicode_width::UnicodeWidthStr;
 
-/// A line of text that is being edited.
+/// Longer than any name or selector.
+const SEARCH_BYTES_MAX: usize = 1024;
+
+/// A line of text that is being edited. It may be megabytes long: keys and frames look only at the text around the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Input {
-    graphemes: Vec<String>,
-    /// The number of graphemes before the cursor.
+    text: String,
+    /// The number of bytes before the cursor.
     cursor: usize,
 }
 
@@ -16,19 +21,31 @@ impl Input {
     /// A line that contains `text`, with the cursor at its end.
     #[must_use]
     pub fn of(text: &str) -> Self {
-        let graphemes: Vec<String> = text.graphemes(true).map(str::to_owned).collect();
-        Self { cursor: graphemes.len(), graphemes }
+        Self { text: text.to_owned(), cursor: text.len() }
     }
 
     #[must_use]
     pub fn text(&self) -> String {
-        self.graphemes.concat()
+        self.text.clone()
+    }
+
+    pub(crate) fn as_str(&self) -> &str {
+        &self.text
+    }
+
+    /// The beginning of the text, for filters. They compare it with every row and show it in every frame.
+    pub(crate) fn search_text(&self) -> String {
+        self.text[..self.text.floor_char_boundary(SEARCH_BYTES_MAX)].to_owned()
+    }
+
+    pub(crate) fn is_at_end(&self) -> bool {
+        self.cursor == self.text.len()
     }
 
     /// The text before the cursor.
     #[must_use]
     pub fn before(&self) -> String {
-        self.graphemes[..self.cursor].concat()
+        self.text[..self.cursor].to_owned()
     }
 
     /// Inserts text at the cursor; line breaks become spaces.
@@ -38,20 +55,16 @@ impl Input {
 
     /// Inserts text at the cursor and keeps line breaks, for callers that accept several lines. They are shown as spaces.
     pub fn paste(&mut self, text: &str) {
-        let mut all = self.before();
-        all.push_str(&text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " "));
-        let behind = self.graphemes[self.cursor..].concat();
-        self.cursor = all.graphemes(true).count();
-        all.push_str(&behind);
-        self.graphemes = all.graphemes(true).map(str::to_owned).collect();
+        let text = text.replace("\r\n", "\n").replace('\r', "\n").replace('\t', " ");
+        self.text.insert_str(self.cursor, &text);
+        self.cursor += text.len();
     }
 
     /// Removes `start` from the beginning of the line, if it is there.
     pub fn drop_start(&mut self, start: &str) {
-        if self.text().starts_with(start) {
-            let count = start.graphemes(true).count();
-            self.graphemes.drain(..count);
-            self.cursor = self.cursor.saturating_sub(count);
+        if self.text.starts_with(start) {
+            self.text.drain(..start.len());
+            self.cursor = self.cursor.saturating_sub(start.len());
         }
     }
 
@@ -60,63 +73,56 @@ impl Input {
         let is_ctrl = key.modifiers.ctrl;
         match key.code {
             KeyCode::Char('a') if is_ctrl => self.cursor = 0,
-            KeyCode::Char('e') if is_ctrl => self.cursor = self.graphemes.len(),
-            KeyCode::Char('u') if is_ctrl => {
-                self.graphemes.drain(..self.cursor);
-                self.cursor = 0;
-                return true;
-            }
-            KeyCode::Char('k') if is_ctrl => {
-                self.graphemes.truncate(self.cursor);
-                return true;
-            }
-            KeyCode::Char('w') if is_ctrl => return self.delete_word(),
+            KeyCode::Char('e') if is_ctrl => self.cursor = self.text.len(),
+            KeyCode::Char('u') if is_ctrl => return self.delete(0..self.cursor),
+            KeyCode::Char('k') if is_ctrl => return self.delete(self.cursor..self.text.len()),
+            KeyCode::Char('w') if is_ctrl => return self.delete(self.start_of_word()..self.cursor),
             KeyCode::Char(_) if is_ctrl => {}
             KeyCode::Char(letter) => {
                 self.insert(&letter.to_string());
                 return true;
             }
-            KeyCode::Backspace if self.cursor > 0 => {
-                self.cursor -= 1;
-                self.graphemes.remove(self.cursor);
-                return true;
-            }
-            KeyCode::Delete if self.cursor < self.graphemes.len() => {
-                self.graphemes.remove(self.cursor);
-                return true;
-            }
-            KeyCode::Left => self.cursor = self.cursor.saturating_sub(1),
-            KeyCode::Right => self.cursor = (self.cursor + 1).min(self.graphemes.len()),
+            KeyCode::Backspace => return self.delete(self.left()..self.cursor),
+            KeyCode::Delete => return self.delete(self.cursor..self.right()),
+            KeyCode::Left => self.cursor = self.left(),
+            KeyCode::Right => self.cursor = self.right(),
             KeyCode::Home => self.cursor = 0,
-            KeyCode::End => self.cursor = self.graphemes.len(),
+            KeyCode::End => self.cursor = self.text.len(),
             _ => {}
         }
         false
     }
 
-    fn delete_word(&mut self) -> bool {
-        let is_blank = |grapheme: &String| grapheme.trim().is_empty();
-        let mut start = self.cursor;
-        while start > 0 && is_blank(&self.graphemes[start - 1]) {
-            start -= 1;
-        }
-        while start > 0 && !is_blank(&self.graphemes[start - 1]) {
-            start -= 1;
-        }
-        let changed = start < self.cursor;
-        self.graphemes.drain(start..self.cursor);
-        self.cursor = start;
-        changed
+    /// Returns whether there was anything to delete.
+    fn delete(&mut self, range: Range<usize>) -> bool {
+        self.cursor = range.start;
+        self.text.drain(range).next().is_some()
     }
 
-    /// The first visible grapheme, and the column of the cursor.
+    fn left(&self) -> usize {
+        self.cursor - self.text[..self.cursor].graphemes(true).next_back().map_or(0, str::len)
+    }
+
+    fn right(&self) -> usize {
+        self.cursor + self.text[self.cursor..].graphemes(true).next().map_or(0, str::len)
+    }
+
+    fn start_of_word(&self) -> usize {
+        self.text[..self.cursor].trim_end().trim_end_matches(|letter: char| !letter.is_whitespace()).len()
+    }
+
+    /// The first visible byte, and the column of the cursor.
     fn start(&self, columns: usize) -> (usize, usize) {
-        let mut start = 0;
-        let before = |start: usize| self.graphemes[start..self.cursor].concat().width();
-        while before(start) >= columns.max(1) && start < self.cursor {
-            start += 1;
+        let mut start = self.cursor;
+        let mut column = 0;
+        for grapheme in self.text[..self.cursor].graphemes(true).rev() {
+            if column + grapheme.width() >= columns.max(1) {
+                break;
+            }
+            start -= grapheme.len();
+            column += grapheme.width();
         }
-        (start, before(start))
+        (start, column)
     }
 
     /// Whether the beginning of the line is scrolled away.
@@ -129,9 +135,12 @@ impl Input {
     #[must_use]
     pub fn window(&self, columns: usize) -> (String, usize) {
         let (start, column) = self.start(columns);
+
         let mut shown = String::new();
-        for grapheme in &self.graphemes[start..] {
-            if shown.width() + grapheme.width() > columns {
+        let mut used = 0;
+        for grapheme in self.text[start..].graphemes(true) {
+            used += grapheme.width();
+            if used > columns {
                 break;
             }
             shown.push_str(if grapheme == "\n" { " " } else { grapheme });

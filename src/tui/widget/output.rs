@@ -7,6 +7,8 @@ use crate::locale::Locale;
 const GAP: &str = "  ";
 /// A last column of sentences is wrapped in place if it gets this much room.
 const SENTENCE_MIN: usize = 24;
+/// A longer line, which would fill a dozen screens, is shown without its middle: it is wrapped for every frame.
+const LINE_BYTES_MAX: usize = 32 * 1024;
 
 #[must_use]
 pub fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
@@ -26,7 +28,8 @@ pub fn fitted(output: &str, columns: usize, locale: &Locale) -> Vec<String> {
 
 /// Wraps a line under its own indentation.
 fn wrapped(line: &str, columns: usize) -> Vec<String> {
-    let line = text::untabbed(line);
+    let line = text::abridged(line, LINE_BYTES_MAX);
+    let line = text::untabbed(&line);
     if text::width(&line) <= columns {
         return vec![line.into_owned()];
     }

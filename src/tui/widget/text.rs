@@ -34,6 +34,16 @@ pub fn cut(text: &str, columns: usize, ellipsis: &str) -> String {
     out
 }
 
+/// A text of any length, without its middle if it has more than `bytes_max`. Unlike [`squeeze`], it does not read all of it.
+pub(crate) fn abridged(text: &str, bytes_max: usize) -> std::borrow::Cow<'_, str> {
+    if text.len() <= bytes_max {
+        return text.into();
+    }
+    let head = &text[..text.floor_char_boundary(bytes_max / 2)];
+    let tail = &text[text.ceil_char_boundary(text.len() - bytes_max / 2)..];
+    format!("{head} ... {tail}").into()
+}
+
 /// Replaces tabs by spaces, as terminals do: up to the next multiple of 8.
 #[must_use]
 pub fn untabbed(line: &str) -> std::borrow::Cow<'_, str> {
