@@ -8,6 +8,7 @@ use podlab_engine::journal::Entry;
 use podlab_engine::{Journal, SimDuration, SimTime};
 use podlab_scenario::{Lesson, LessonAction, Scenario};
 
+use super::attempt::Witness;
 use super::checkpoints::{Checkpoint, Checkpoints};
 use super::pace::Pace;
 use super::releases::ReleaseHistory;
@@ -64,6 +65,7 @@ pub struct Session {
     pub(super) bookmarks: Vec<(SimTime, String)>,
     pub(super) usage: UsageHistory,
     pub(super) releases: ReleaseHistory,
+    pub(super) witness: Option<Arc<dyn Witness>>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -106,6 +108,7 @@ impl Session {
             bookmarks: Vec::new(),
             usage: UsageHistory::default(),
             releases: ReleaseHistory::default(),
+            witness: None,
         };
         session.checkpoint();
         Ok(session)
@@ -314,6 +317,7 @@ impl Session {
         if self.keeps_journal {
             self.journal.push(now, input.clone());
         }
+        self.tell_input(&input);
         if is_observe_note(&input) {
             return self.observe();
         }
@@ -382,9 +386,11 @@ impl Session {
 
     pub(super) fn advance(&mut self, until: SimTime) {
         for at in observation_instants(self.arrived_at(), self.cluster.now(), until) {
+            self.tell_position(at);
             self.cluster.run_until(at);
             self.observe();
         }
+        self.tell_position(until);
         self.cluster.run_until(until);
         for (name, text) in self.cluster.take_written() {
             self.write_file(&name, &text);

@@ -1,6 +1,7 @@
 //! A session as text: written as it happens by a [`Recorder`], read as an [`Attempt`], and played again by a [`Replay`].
 //! `docs/attempts.md` describes the format.
 
+mod crash;
 mod fingerprint;
 mod format;
 mod recorder;
@@ -14,11 +15,12 @@ use podlab_cluster::Input;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Scenario, load};
 
+pub use crash::{Crash, Position, Recovery, TakenInput, Witness, text_up_to_crash};
 use format::Entry;
 pub use format::{ClassRecord, Header, Summary, complete_lines, scenario_hash};
 pub use recorder::{Change, Recorder};
 pub use replay::Replay;
-pub use store::AttemptStore;
+pub use store::{AttemptStore, Ending};
 
 /// What gives a session again: its scenario, its seed and the learner's inputs.
 pub struct Attempt {

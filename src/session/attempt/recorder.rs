@@ -49,17 +49,7 @@ impl Recorder {
         let new = session.journal.entries().iter().enumerate().skip(self.journal_len);
         for (_, entry) in new.filter(|(index, _)| !session.timeline_entries.contains(index)) {
             let mut input = entry.input.clone();
-            let files = match &mut input {
-                Input::Kubectl { files, .. } | Input::AtTerminal { files, .. } => {
-                    self.if_changed(std::mem::take(files))
-                }
-                Input::Forward { request: Some(request), .. } => {
-                    // A browser sends a forwarded port the cookies of every other program on localhost.
-                    request.headers.retain(|(name, _)| name != "cookie");
-                    None
-                }
-                _ => None,
-            };
+            let files = take_files_and_cookies(&mut input).and_then(|files| self.if_changed(files));
             inputs += &Entry { files, input: Some(input), ..self.entry(session, entry.at) }.line();
         }
         if let files @ Some(_) = self.if_changed(Arc::clone(&session.files)) {
@@ -83,6 +73,19 @@ impl Recorder {
 
     fn if_changed(&mut self, files: Files) -> Option<Files> {
         (std::mem::replace(&mut self.files, Arc::clone(&files)) != files).then_some(files)
+    }
+}
+
+/// Takes out of an input what its line does not hold; returns the learner's files, if it had them.
+pub(super) fn take_files_and_cookies(input: &mut Input) -> Option<Files> {
+    match input {
+        Input::Kubectl { files, .. } | Input::AtTerminal { files, .. } => Some(std::mem::take(files)),
+        Input::Forward { request: Some(request), .. } => {
+            // A browser sends a forwarded port the cookies of every other program on localhost.
+            request.headers.retain(|(name, _)| name != "cookie");
+            None
+        }
+        _ => None,
     }
 }
 

@@ -17,7 +17,7 @@ const SLICE: SimDuration = SimDuration::from_secs(10);
 
 /// An attempt on its way to a session. It advances in slices, so that the caller can show progress.
 pub struct Replay {
-    session: Session,
+    pub(super) session: Session,
     entries: VecDeque<Entry>,
     files: Files,
     duration: SimDuration,
