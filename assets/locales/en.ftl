@@ -825,6 +825,11 @@ attempt-loading = Replaying the attempt: { $percent } %   (esc cancels)
 attempt-continued = You are back at { $time }. To start over, type :restart
 attempt-viewed = A replay of { $time }. [ and ] move in time. Nothing you do here is saved.
 attempt-diverged = From { $time } on, this podlab simulates the attempt differently from the one that recorded it.
+attempt-copied = Another podlab is playing this attempt. This is a copy of it, from { $time } on.
+attempt-before-input = A bug in podlab ended this attempt. You are back at { $time }, paused just before the input that led to it. To report it: podlab report
+attempt-before-crash = A bug in podlab ended this attempt. You are back at { $time }, paused shortly before it. To report it: podlab report
+progress-not-saved = Your progress cannot be saved right now; podlab keeps trying. { $error }
+progress-saved = Your progress is saved again.
 attempt-unreadable = Starting over, because the saved attempt cannot be read: { $error }
 attempt-not-saved = Your attempt cannot be saved right now; podlab keeps trying. { $error }
 

@@ -798,6 +798,11 @@ attempt-loading = 正在回放：{ $percent }%（按 esc 取消）
 attempt-continued = 已回到 { $time }。要重新开始，请输入 :restart
 attempt-viewed = 这是一段 { $time } 的回放。用 [ 和 ] 前后移动。在这里的操作不会保存。
 attempt-diverged = 从 { $time } 起，这个版本的 podlab 模拟的结果与当初记录的不同。
+attempt-copied = 另一个 podlab 正在使用这份记录。这里是它的副本，从 { $time } 继续。
+attempt-before-input = podlab 自身的错误中断了上次练习。已回到 { $time }，暂停在引发错误的输入之前。报告问题：podlab report
+attempt-before-crash = podlab 自身的错误中断了上次练习。已回到 { $time }，暂停在出错前不久。报告问题：podlab report
+progress-not-saved = 目前无法保存你的进度，podlab 会继续尝试。{ $error }
+progress-saved = 你的进度已保存。
 attempt-unreadable = 无法读取已保存的记录，因此重新开始：{ $error }
 attempt-not-saved = 目前无法保存你的记录，podlab 会继续尝试。{ $error }
 

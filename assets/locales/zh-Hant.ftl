@@ -798,6 +798,11 @@ attempt-loading = 正在重播：{ $percent }%（按 esc 取消）
 attempt-continued = 已回到 { $time }。要重新開始，請輸入 :restart
 attempt-viewed = 這是一段 { $time } 的重播。用 [ 和 ] 前後移動。在這裡的操作不會儲存。
 attempt-diverged = 從 { $time } 起，這個版本的 podlab 模擬的結果與當初記錄的不同。
+attempt-copied = 另一個 podlab 正在使用這份紀錄。這裡是它的副本，從 { $time } 繼續。
+attempt-before-input = podlab 本身的錯誤中斷了上次練習。已回到 { $time }，暫停在引發錯誤的輸入之前。回報問題：podlab report
+attempt-before-crash = podlab 本身的錯誤中斷了上次練習。已回到 { $time }，暫停在出錯前不久。回報問題：podlab report
+progress-not-saved = 目前無法儲存你的進度，podlab 會繼續嘗試。{ $error }
+progress-saved = 你的進度已儲存。
 attempt-unreadable = 無法讀取已儲存的紀錄，因此重新開始：{ $error }
 attempt-not-saved = 目前無法儲存你的紀錄，podlab 會繼續嘗試。{ $error }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 /// The contents of `progress.json`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,6 +47,22 @@ impl Progress {
         serde_json::to_string_pretty(self).expect("all keys are strings")
     }
 
+    /// The text of a file of progress with this progress merged in. Fields that only a newer podlab knows stay.
+    ///
+    /// # Errors
+    /// When `stored` is no file of progress.
+    pub fn merged_into(&self, stored: &str) -> Result<String, String> {
+        let mut merged = Self::from_json(stored)?;
+        merged.merge(self);
+        merged.language = self.language.clone().or(merged.language);
+        merged.last = self.last.clone().or(merged.last);
+
+        let mut file: Value =
+            serde_json::from_str(stored.trim_start_matches('\u{feff}')).map_err(|error| error.to_string())?;
+        overlay(&mut file, serde_json::to_value(merged).expect("all keys are strings"));
+        Ok(serde_json::to_string_pretty(&file).expect("all keys are strings"))
+    }
+
     /// Takes the better result of each scenario.
     pub fn merge(&mut self, other: &Self) {
         for (name, record) in &other.scenarios {
@@ -62,5 +79,17 @@ impl Progress {
             record.is_solved = true;
             record.best_seconds = Some(record.best_seconds.map_or(seconds, |best| best.min(seconds)));
         }
+    }
+}
+
+/// Writes `known` over `file`, and leaves the other fields of its objects.
+fn overlay(file: &mut Value, known: Value) {
+    match (file, known) {
+        (Value::Object(file), Value::Object(known)) => {
+            for (name, value) in known {
+                overlay(file.entry(name).or_insert(Value::Null), value);
+            }
+        }
+        (file, known) => *file = known,
     }
 }

@@ -48,6 +48,7 @@ pub struct App {
     pub(super) host: Box<dyn HostServices>,
     pub(super) author: Option<super::author_pane::AuthorPane>,
     pub(super) shell_requested: bool,
+    pub(super) micros_since_retry: u64,
     pub(super) is_over: bool,
     pub(super) is_dirty: bool,
 }
@@ -84,6 +85,7 @@ impl App {
             host: Box::new(NoHostServices),
             author: None,
             shell_requested: false,
+            micros_since_retry: 0,
             is_over: false,
             is_dirty: true,
         }
@@ -105,8 +107,8 @@ impl App {
         self.attach_as(session, Opening::New);
     }
 
-    pub(super) fn attach_as(&mut self, session: Session, opening: Opening) {
-        self.begin_attempt(&session, opening);
+    pub(super) fn attach_as(&mut self, mut session: Session, opening: Opening) {
+        self.begin_attempt(&mut session, opening);
         self.host.close_connections();
         self.notifier = LessonNotifier::of(session.lesson());
         self.known_limit = session.exceeded_limit().filter(|_| opening != Opening::New);
@@ -115,8 +117,8 @@ impl App {
         self.active = Some(ActiveSession::new(session));
         self.is_dirty = true;
         self.show(View::Lesson);
-        if let Some(error) = is_persistent.then(|| self.lesson_list.save()).and_then(Result::err) {
-            self.notify(error, Meaning::Bad);
+        if is_persistent {
+            self.save_progress();
         }
     }
 
@@ -144,7 +146,7 @@ impl App {
     /// Whether the event loop must not wait for the next key.
     #[must_use]
     pub fn needs_ticks(&self) -> bool {
-        self.is_running() || self.is_loading() || self.class.is_some()
+        self.is_running() || self.is_loading() || self.class.is_some() || self.has_failed_to_save()
     }
 
     /// Whether an attempt is being replayed: then the event loop should not wait at all.
@@ -168,7 +170,7 @@ impl App {
         match event.into() {
             Event::Resize(width, height) => self.area = Rect::new(0, 0, width, height),
             Event::Key(key) if self.attempts.loading.is_some() && (key.code == KeyCode::Esc || key.modifiers.ctrl) => {
-                self.attempts.loading = None;
+                self.cancel_loading();
             }
             _ if self.attempts.loading.is_some() => return,
             Event::Key(key) => self.key(&key),
@@ -187,6 +189,7 @@ impl App {
         if self.attempts.loading.is_some() {
             return self.advance_loading();
         }
+        self.retry_saving(wall_micros);
         self.sync_class(wall_micros);
         let Some(active) = self.active.as_mut().filter(|active| active.is_running()) else { return };
         active.tick(wall_micros);
@@ -204,11 +207,10 @@ impl App {
         active.console.run_queued(&mut active.session);
         active.refresh();
         let is_progress = !self.attempts.is_viewing && self.lesson_list.record(active.session.lesson());
-        let saved = if is_progress { self.lesson_list.save() } else { Ok(()) };
         self.notify_lesson_progress();
         self.notify_exceeded_limit();
-        if let Err(error) = saved {
-            self.notify(error, Meaning::Bad);
+        if is_progress {
+            self.save_progress();
         }
         self.save_attempt(0);
         self.open_editor();

@@ -7,13 +7,16 @@ use ratatui::buffer::Buffer;
 use podlab_engine::SimDuration;
 use podlab_scenario::{Scenario, catalog};
 use podlab_session::Session;
-use podlab_session::attempt::{Attempt, AttemptStore, Replay, Summary, complete_lines};
+use podlab_session::attempt::{Attempt, AttemptStore, Ending, Position, Recovery, Replay, Summary, complete_lines};
 
 use super::app::App;
 use super::autosave::Autosave;
 use super::screen_context::minutes_and_seconds;
 use super::theme::Meaning;
 use super::widget::text;
+
+/// An app that is cut off has not saved up to 0.4 s. They are replayed too, so that if they are what ended it, the store sees that.
+const UNSAVED_TIME: SimDuration = SimDuration::from_millis(500);
 
 /// Where a session comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +36,14 @@ pub(super) struct Attempts {
     pub(super) is_viewing: bool,
     /// While it is there, ticks advance it and the app takes no keys but `esc`.
     pub(super) loading: Option<(Replay, Opening)>,
+    /// The text id of the message at the end of the loading, if it is not the usual one.
+    greeting: Option<&'static str>,
+}
+
+/// The learner's latest attempt at a lesson.
+struct KeptAttempt {
+    attempt: Attempt,
+    text: String,
 }
 
 impl App {
@@ -57,7 +68,7 @@ impl App {
             kept.header.seed == self.start.seed && (is_built_in || kept.scenario.text == scenario.text)
         };
         let resumed = match self.unfinished_attempt(scenario.name()) {
-            Ok(Some(kept)) if fits(&kept) => self.load(kept, Opening::Continued).map(|()| true),
+            Ok(Some(kept)) if fits(&kept.attempt) => self.go_on_with(scenario.name(), kept).map(|()| true),
             other => other.map(|_| false),
         };
         if resumed != Ok(true) {
@@ -75,16 +86,47 @@ impl App {
     /// A message for the user.
     pub fn resume(&mut self, lesson: &str) -> Result<(), String> {
         match self.unfinished_attempt(lesson)? {
-            Some(kept) => self.load(kept, Opening::Continued),
+            Some(kept) => self.go_on_with(lesson, kept),
             None => self.play(self.lesson_list.find(lesson)?),
         }
     }
 
-    fn unfinished_attempt(&self, lesson: &str) -> Result<Option<Attempt>, String> {
+    fn go_on_with(&mut self, lesson: &str, kept: KeptAttempt) -> Result<(), String> {
+        let store = self.attempts.store.as_mut().expect("the attempt comes from it");
+        let KeptAttempt { mut attempt, text } = kept;
+
+        let greeting = match store.begin_replay(lesson, &text) {
+            Ending::Closed => None,
+            Ending::StillOpen => Some("attempt-copied"),
+            Ending::CutOff => {
+                attempt.run_on(UNSAVED_TIME);
+                None
+            }
+            // The attempt's own copy of the scenario does not even start. The lesson may have been mended since.
+            Ending::Crashed(crash) if crash.position == Position::default() => {
+                store.cancel_replay();
+                return Err("podlab has crashed at its very beginning".to_owned());
+            }
+            Ending::Crashed(crash) => match attempt.go_back_before(crash) {
+                Recovery::BeforeInput => Some("attempt-before-input"),
+                Recovery::BeforeCrash => Some("attempt-before-crash"),
+            },
+        };
+
+        let mut replay = attempt.replay().inspect_err(|_| store.cancel_replay()).map_err(|error| error.to_string())?;
+        replay.set_witness(store.witness());
+        self.begin_loading(replay, Opening::Continued, greeting);
+        Ok(())
+    }
+
+    fn unfinished_attempt(&self, lesson: &str) -> Result<Option<KeptAttempt>, String> {
         let Some(store) = &self.attempts.store else { return Ok(None) };
         let Some(text) = store.latest(lesson)? else { return Ok(None) };
-        let text = complete_lines(&text);
-        Summary::of(text).is_none_or(|summary| !summary.finished).then(|| Attempt::parse(lesson, text)).transpose()
+        let lines = complete_lines(&text);
+        if Summary::of(lines).is_some_and(|summary| summary.finished) {
+            return Ok(None);
+        }
+        Ok(Some(KeptAttempt { attempt: Attempt::parse(lesson, lines)?, text }))
     }
 
     /// Replays an attempt during the next ticks, and then shows it.
@@ -92,10 +134,22 @@ impl App {
     /// # Errors
     /// When the scenario's cluster cannot be built.
     pub fn load(&mut self, attempt: Attempt, opening: Opening) -> Result<(), String> {
-        self.attempts.loading = Some((attempt.replay().map_err(|error| error.to_string())?, opening));
+        self.begin_loading(attempt.replay().map_err(|error| error.to_string())?, opening, None);
+        Ok(())
+    }
+
+    fn begin_loading(&mut self, replay: Replay, opening: Opening, greeting: Option<&'static str>) {
+        self.attempts.loading = Some((replay, opening));
+        self.attempts.greeting = greeting;
         self.is_dirty = true;
         self.advance_loading();
-        Ok(())
+    }
+
+    pub(super) fn cancel_loading(&mut self) {
+        self.attempts.loading = None;
+        if let Some(store) = &mut self.attempts.store {
+            store.cancel_replay();
+        }
     }
 
     #[must_use]
@@ -123,6 +177,7 @@ impl App {
             session.look_at(at.map_or(session.present(), |at| session.arrived_at() + at));
         }
         let (id, time, meaning) = match (diverged, opening) {
+            _ if let Some(id) = self.attempts.greeting.take() => (id, session.elapsed(), Meaning::Warning),
             (Some(at), _) => ("attempt-diverged", at, Meaning::Warning),
             (None, Opening::Viewed(_)) => ("attempt-viewed", session.elapsed(), Meaning::Accent),
             (None, _) => ("attempt-continued", session.elapsed(), Meaning::Accent),
@@ -144,12 +199,13 @@ impl App {
         text::put_at(buffer, self.area, (column, self.area.height / 2), &line, self.theme.style(Meaning::Accent));
     }
 
-    pub(super) fn begin_attempt(&mut self, session: &Session, opening: Opening) {
+    pub(super) fn begin_attempt(&mut self, session: &mut Session, opening: Opening) {
         self.close_attempt();
         let Attempts { store, autosave, is_viewing, .. } = &mut self.attempts;
         *is_viewing = matches!(opening, Opening::Viewed(_));
         if let Some(store) = store.as_mut().filter(|_| !*is_viewing) {
             store.begin(session.scenario().name(), opening == Opening::Continued);
+            session.set_witness(store.witness());
             *autosave = Some(Autosave::default());
         }
     }
@@ -163,8 +219,11 @@ impl App {
         }
     }
 
-    /// Writes the attempt for the last time, without its outdated lines.
+    /// Writes the attempt for the last time, without its outdated lines, and progress that could not be saved so far.
     pub fn close_attempt(&mut self) {
+        if self.lesson_list.save_error().is_some() {
+            self.save_progress();
+        }
         let (Some(autosave), Some(active)) = (&mut self.attempts.autosave, &self.active) else { return };
         let (session, lesson) = (&active.session, active.session.present_lesson());
         let summary = Summary { at: session.elapsed(), step: lesson.shown(), finished: lesson.is_finished() };
@@ -172,6 +231,13 @@ impl App {
         *autosave = Autosave::default();
         self.save_attempt(0);
         self.attempts.autosave = None;
+        if let Some(store) = &mut self.attempts.store {
+            store.end();
+        }
+    }
+
+    pub(super) fn has_attempt_failed_to_save(&self) -> bool {
+        self.attempts.autosave.as_ref().is_some_and(|autosave| autosave.has_failed)
     }
 
     pub(super) fn is_attempt_kept(&self) -> bool {

@@ -168,9 +168,7 @@ impl App {
 
     fn choose_language(&mut self, language: podlab_scenario::Language) {
         self.locale = Locale::new(language);
-        self.lesson_list.progress.language = Some(language.tag().to_owned());
-        if let Err(error) = self.lesson_list.save() {
-            self.notify(error.to_string(), Meaning::Bad);
-        }
+        self.lesson_list.choose_language(language);
+        self.save_progress();
     }
 }

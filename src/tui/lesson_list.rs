@@ -20,6 +20,9 @@ pub struct LessonList {
     /// How many of the scenarios, from the first on, are the user's own.
     own: usize,
     store: Option<Box<dyn ProgressStore>>,
+    /// Whether the learner has chosen a language that the store does not have yet.
+    is_language_unsaved: bool,
+    save_error: Option<String>,
 }
 
 /// The scenarios with the same label `track`.
@@ -36,7 +39,16 @@ impl LessonList {
     /// When the store cannot be read.
     pub fn open(scenarios: Vec<Arc<Scenario>>, store: Option<Box<dyn ProgressStore>>) -> Result<Self, String> {
         let progress = store.as_ref().map_or_else(|| Ok(Progress::default()), |store| store.load())?;
-        Ok(Self { scenarios, progress, path: None, attempts: Vec::new(), own: 0, store })
+        Ok(Self {
+            scenarios,
+            progress,
+            path: None,
+            attempts: Vec::new(),
+            own: 0,
+            store,
+            is_language_unsaved: false,
+            save_error: None,
+        })
     }
 
     /// The scenarios that come with podlab.
@@ -103,6 +115,11 @@ impl LessonList {
         self.progress.language.as_deref().map(Language::from_tag)
     }
 
+    pub(crate) fn choose_language(&mut self, language: Language) {
+        self.progress.language = Some(language.tag().to_owned());
+        self.is_language_unsaved = true;
+    }
+
     /// The scenario without a lesson.
     ///
     /// # Errors
@@ -167,5 +184,26 @@ impl LessonList {
     /// Writes the progress to its store, if there is one.
     pub fn save(&self) -> Result<(), String> {
         self.store.as_ref().map_or(Ok(()), |store| store.save(&self.progress))
+    }
+
+    /// Takes over what another podlab has saved meanwhile, and saves.
+    pub(crate) fn merge_and_save(&mut self) {
+        let Some(store) = &self.store else { return };
+        let saved = store.load().and_then(|stored| {
+            self.progress.merge(&stored);
+            if !self.is_language_unsaved && stored.language.is_some() {
+                self.progress.language = stored.language;
+            }
+            store.save(&self.progress)
+        });
+
+        self.is_language_unsaved &= saved.is_err();
+        self.save_error = saved.err();
+    }
+
+    /// Why the store lacks some of the progress, if it does.
+    #[must_use]
+    pub fn save_error(&self) -> Option<&str> {
+        self.save_error.as_deref()
     }
 }

@@ -58,6 +58,7 @@ pub mod notification;
 pub mod object_cache;
 pub mod picture;
 pub mod plain;
+mod saving;
 pub mod screen;
 pub mod screen_context;
 pub mod screenshot;
