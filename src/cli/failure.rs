@@ -1,6 +1,7 @@
 //! Why a command ended without doing what was asked.
 
-use std::io;
+use std::fmt::Display;
+use std::io::{self, Write};
 
 use super::{BAD_INPUT, NOT_MET};
 
@@ -28,4 +29,10 @@ impl Failure {
             Self::NotMet(_) | Self::Io(_) => NOT_MET,
         }
     }
+}
+
+/// Tells on standard error of something that does not end the command.
+pub(crate) fn warn(message: impl Display) {
+    // If standard error is gone, there is nobody left to tell.
+    drop(writeln!(io::stderr(), "warning: {message}"));
 }

@@ -1,9 +1,13 @@
 //! Reads and writes the user's files.
 
-use std::io::{self, Write};
-use std::path::Path;
+use std::fs::File;
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
 
 use anyhow::Context;
+
+/// As many links in a row as Linux follows.
+const LINKS_MAX: usize = 40;
 
 /// An error names the file.
 pub fn read_text(path: &Path) -> anyhow::Result<String> {
@@ -12,17 +16,73 @@ pub fn read_text(path: &Path) -> anyhow::Result<String> {
 
 /// Writes atomically a file that the user edits or passes on: it keeps its permissions, and a link to it stays a link.
 pub fn write_shared(path: &Path, text: &str) -> anyhow::Result<()> {
-    let write = || {
-        let path = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-        let mut file = tempfile::Builder::new().make_in(folder_of(&path), |path| std::fs::File::create_new(path))?;
-        if let Ok(existing) = path.metadata() {
-            file.as_file().set_permissions(existing.permissions())?;
+    write_shared_bytes(path, text.as_bytes())
+}
+
+pub(crate) fn write_shared_bytes(path: &Path, bytes: &[u8]) -> anyhow::Result<()> {
+    replace(path, bytes).with_context(|| path.display().to_string())
+}
+
+fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let target = link_target(path);
+    let folder = folder_of(&target);
+
+    let mut file = match path.metadata() {
+        // A device or a pipe, such as /dev/stdout, must not be renamed over.
+        Ok(existing) if !existing.is_file() => return std::fs::write(path, bytes),
+        Ok(existing) if existing.permissions().readonly() => {
+            return Err(io::Error::new(ErrorKind::PermissionDenied, "the file is read-only"));
         }
-        file.write_all(text.as_bytes())?;
-        file.as_file().sync_all()?;
-        file.persist(path).map(drop).map_err(io::Error::from)
+        Ok(existing) => {
+            let file = tempfile::NamedTempFile::new_in(folder)?;
+            keep_owner(file.as_file(), &existing);
+            file.as_file().set_permissions(existing.permissions())?;
+            file
+        }
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            tempfile::Builder::new().make_in(folder, |path| File::create_new(path))?
+        }
+        Err(error) => return Err(error),
     };
-    write().with_context(|| path.display().to_string())
+
+    file.write_all(bytes)?;
+    file.as_file().sync_all()?;
+    file.persist(target)?;
+    Ok(())
+}
+
+/// Under `sudo` the user's file would become root's. Others may not give files away, and then it is theirs.
+#[cfg(unix)]
+fn keep_owner(file: &File, existing: &std::fs::Metadata) {
+    use std::os::unix::fs::{MetadataExt, fchown};
+
+    drop(fchown(file, Some(existing.uid()), Some(existing.gid())));
+}
+
+#[cfg(not(unix))]
+fn keep_owner(_: &File, _: &std::fs::Metadata) {}
+
+/// The file behind all links, which need not exist.
+pub(crate) fn link_target(path: &Path) -> PathBuf {
+    let mut path = path.to_owned();
+    for _ in 0..LINKS_MAX {
+        let Ok(target) = path.read_link() else { break };
+        path = folder_of(&path).join(target);
+    }
+    path
+}
+
+/// The first of `NAME.EXT`, `NAME-2.EXT` and so on that is free, or whose contents may be replaced.
+pub(crate) fn free_name(path: &Path, may_replace: impl Fn(&str) -> bool) -> PathBuf {
+    let stem = path.file_stem().unwrap_or_default().display();
+    let extension = path.extension().unwrap_or_default();
+    let numbered =
+        (2_u64..).map(|number| path.with_file_name(format!("{stem}-{number}")).with_added_extension(extension));
+
+    let is_free = |path: &PathBuf| {
+        path.symlink_metadata().is_err() || std::fs::read_to_string(path).is_ok_and(|text| may_replace(&text))
+    };
+    std::iter::once(path.to_owned()).chain(numbered).find(is_free).expect("numbers do not end")
 }
 
 #[must_use]
@@ -32,7 +92,8 @@ pub fn folder_of(path: &Path) -> &Path {
 
 /// Writes a temporary file and renames it, so that a reader never sees half of the contents. Only its owner may read the file.
 pub fn write_atomically(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    let mut file = tempfile::NamedTempFile::new_in(folder_of(path))?;
+    let path = link_target(path);
+    let mut file = tempfile::NamedTempFile::new_in(folder_of(&path))?;
     file.write_all(bytes)?;
     file.as_file().sync_all()?;
     file.persist(path)?;

@@ -44,9 +44,13 @@ pub(super) fn run(args: &args::Kubectl, out: &mut dyn Write, err: &mut dyn Write
     let lesson_files = if args.scenario.is_some() { session.files().clone() } else { BTreeMap::new() };
     let invocation = 1;
     session.submit(Input::Kubectl { invocation, line, files: with_disk_files(lesson_files, paths)?.into(), stdin });
+    let files_before = session.files().clone();
     let ended = session.run_until_done(invocation, COMMAND_TIME_MAX);
     for exceeded in session.cluster().exceeded_limits() {
-        writeln!(std::io::stderr(), "warning: {exceeded}")?;
+        writeln!(err, "warning: {exceeded}")?;
+    }
+    for (name, _) in session.files().iter().filter(|(name, text)| files_before.get(*name) != Some(text)) {
+        writeln!(err, "warning: {name:?} is not written: `podlab kubectl` changes no files of yours")?;
     }
     let Some(running) = session.cluster().invocation(invocation) else {
         return Err(Failure::NotMet("the command did not start".into()));

@@ -8,7 +8,7 @@ use anyhow::Context;
 use podlab_session::quoted;
 
 use super::failure::Failure;
-use super::files::{folder_of, write_shared};
+use super::files::{folder_of, free_name, write_shared};
 
 const TEMPLATE: &str = include_str!("../../assets/new-scenario.yaml");
 /// The first line of the template names it.
@@ -33,16 +33,25 @@ pub fn new(args: &New, out: &mut dyn Write) -> Result<u8, Failure> {
         return Err(Failure::input(format!("\"{name}\" cannot name a lesson; use lower case letters, digits and '-'")));
     }
     let file = quoted(&path.display().to_string());
-    if path.exists() {
+    if path.symlink_metadata().is_ok() {
         return Err(Failure::input(format!("{file} exists already; choose another name")));
     }
     let folder = folder_of(&path);
     std::fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
-    write_shared(&folder.join(SCHEMA_FILE), &podlab_scenario::schema())?;
-    write_shared(&path, &TEMPLATE.replacen("NAME", &name, 1))?;
-    writeln!(out, "Wrote {file}, and {SCHEMA_FILE} for your editor. Next:\n")?;
+
+    // The schema of an earlier podlab is brought up to date. Any other file of that name is the user's.
+    let schema_path = free_name(&folder.join(SCHEMA_FILE), is_schema_of_podlab);
+    let schema_file = schema_path.file_name().unwrap_or_default().to_string_lossy();
+    write_shared(&schema_path, &podlab_scenario::schema())?;
+    write_shared(&path, &TEMPLATE.replacen("NAME", &name, 1).replacen(SCHEMA_FILE, &schema_file, 1))?;
+
+    writeln!(out, "Wrote {file}, and {schema_file} for your editor. Next:\n")?;
     writeln!(out, "  podlab watch {file}    # play it while you edit it")?;
     writeln!(out, "  podlab record {file}   # what you do becomes a solution")?;
     writeln!(out, "  podlab test {file} --seeds 5 --mutate")?;
     Ok(0)
+}
+
+fn is_schema_of_podlab(text: &str) -> bool {
+    serde_json::from_str::<serde_json::Value>(text).is_ok_and(|schema| schema["title"] == "ScenarioFile")
 }

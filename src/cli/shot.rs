@@ -2,8 +2,6 @@
 
 use std::io::Write;
 
-use anyhow::Context;
-
 use podlab_scenario::Language;
 use podlab_tui::picture;
 use podlab_tui::screenshot::{Screenshot, ScreenshotError, screenshot as draw};
@@ -45,10 +43,7 @@ pub fn shot(args: &args::Shot, language: Option<Language>, out: &mut dyn Write) 
         "png" => png(&picture::svg(&buffer))?,
         _ => picture::text(&buffer).into_bytes(),
     };
-    files::write_atomically(&args.output, &bytes).with_context(|| args.output.display().to_string())?;
-    // A picture is for everyone to see.
-    #[cfg(unix)]
-    std::fs::set_permissions(&args.output, std::os::unix::fs::PermissionsExt::from_mode(0o644))?;
+    files::write_shared_bytes(&args.output, &bytes)?;
     writeln!(out, "{}", args.output.display())?;
     Ok(0)
 }

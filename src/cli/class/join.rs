@@ -47,7 +47,12 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
             None if code.len() != SECRET_LENGTH => ask("Your first name: ", "--name", out)?,
             name => name.clone().unwrap_or_default(),
         };
-        SavedSeat::new(runtime.block_on(client.join(&code, &name))?)
+        let seat = SavedSeat::new(runtime.block_on(client.join(&code, &name))?);
+        // The old seat's file is the only key to it, and may hold inputs that the class has not got.
+        if path.exists() {
+            std::fs::rename(&path, files::free_name(&path, |_| false))?;
+        }
+        seat
     };
     let seat = SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved);
     let save = move |text: &str| {

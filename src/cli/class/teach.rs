@@ -12,6 +12,7 @@ use podlab_class_server::server::ATTEMPTS_PATH;
 use podlab_classroom::protocol::AttemptId;
 use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::Language;
+use podlab_session::attempt::Header;
 
 use super::{Connection, ask, runtime};
 use crate::failure::Failure;
@@ -50,10 +51,16 @@ pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> R
 async fn export(client: &Client, secret: &str, ids: &[AttemptId], folder: &Path) -> Result<()> {
     std::fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
     for name in ids.iter().copied().map(file_name) {
-        files::write_shared(
-            &folder.join(&name),
-            &client.expect(&format!("{ATTEMPTS_PATH}/{name}"), secret, None).await?,
-        )?;
+        let text = client.expect(&format!("{ATTEMPTS_PATH}/{name}"), secret, None).await?;
+        // An earlier export is brought up to date. Another class has the same names for other people's attempts.
+        let path = files::free_name(&folder.join(&name), |other| author(other) == author(&text));
+        files::write_shared(&path, &text)?;
     }
     Ok(())
+}
+
+/// The person and the lesson of an exported attempt.
+fn author(text: &str) -> Option<(String, String)> {
+    let header: Header = serde_json::from_str(text.lines().next()?).ok()?;
+    Some((header.class?.person, header.source.to_string()))
 }
