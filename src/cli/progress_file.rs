@@ -1,6 +1,7 @@
 //! The learner's progress on disk, as `progress.json`.
 
-use std::io::ErrorKind;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind};
 use std::path::PathBuf;
 
 use podlab_session::{Progress, ProgressStore};
@@ -9,10 +10,31 @@ use super::files;
 
 pub struct ProgressFile(pub PathBuf);
 
+impl ProgressFile {
+    /// Waits until no other podlab is saving. The file itself cannot carry the lock, since it is replaced.
+    fn lock(&self) -> io::Result<File> {
+        fs::create_dir_all(files::folder_of(&self.0))?;
+        let lock = File::options().write(true).create(true).truncate(false).open(self.0.with_extension("lock"))?;
+        // On a file system without locks it is better to merge without one than not to save.
+        drop(lock.lock());
+        Ok(lock)
+    }
+
+    fn merge(&self, progress: &Progress) -> io::Result<()> {
+        let _lock = self.lock()?;
+        let text = match fs::read_to_string(&self.0) {
+            Ok(stored) => progress.merged_into(&stored).map_err(io::Error::other)?,
+            Err(error) if error.kind() == ErrorKind::NotFound => progress.to_json(),
+            Err(error) => return Err(error),
+        };
+        files::write_atomically(&self.0, text.as_bytes())
+    }
+}
+
 impl ProgressStore for ProgressFile {
     fn load(&self) -> Result<Progress, String> {
         let path = self.0.display();
-        match std::fs::read_to_string(&self.0) {
+        match fs::read_to_string(&self.0) {
             Ok(text) => {
                 Progress::from_json(&text).map_err(|error| format!("{path}: {error}; move it away to begin anew"))
             }
@@ -21,10 +43,9 @@ impl ProgressStore for ProgressFile {
         }
     }
 
+    /// Keeps what another podlab has saved meanwhile.
     fn save(&self, progress: &Progress) -> Result<(), String> {
-        std::fs::create_dir_all(files::folder_of(&self.0))
-            .and_then(|()| files::write_atomically(&self.0, progress.to_json().as_bytes()))
-            .map_err(|error| format!("{}: {error}", self.0.display()))
+        self.merge(progress).map_err(|error| format!("{}: {error}", self.0.display()))
     }
 }
 
