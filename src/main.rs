@@ -19,7 +19,9 @@ fn main() -> io::Result<ExitCode> {
 }
 
 fn run() -> ExitCode {
-    let mut out = BufWriter::new(io::stdout().lock());
+    podlab::cli::panic_hook::install();
+    // Not locked: another thread that panics or gets a signal has to restore the terminal.
+    let mut out = BufWriter::new(io::stdout());
     let code = podlab::cli::main(std::env::args_os(), &mut out, &mut io::stderr());
     // A closed pipe is not an error.
     drop(out.flush());

@@ -330,7 +330,7 @@ pub struct Serve {
     /// What to install beside Kubernetes. Can be given more than once.
     #[arg(long = "addon", value_name = "NAME", value_parser = addon_parser(), conflicts_with = "scenario")]
     pub addons: Vec<Addon>,
-    /// Where to write the kubeconfig; a file in the user's runtime folder when absent.
+    /// A kubeconfig, such as ~/.kube/config, to add the cluster to while it is served; a temporary file when absent.
     #[arg(long, value_name = "PATH")]
     pub kubeconfig: Option<PathBuf>,
     /// Where to listen; a free port on loopback when absent. Every request needs the token or certificate of the kubeconfig.

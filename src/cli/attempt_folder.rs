@@ -1,13 +1,18 @@
 //! The learner's attempts on disk: `LESSON-NUMBER.jsonl`, of which the highest number is the latest.
 
 use std::cmp::Reverse;
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, ErrorKind, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
-use podlab_session::attempt::AttemptStore;
+use podlab_session::attempt::{AttemptStore, Ending, Witness};
+
+use super::attempt_file;
+use super::crash_notes::{CrashNotes, CrashWatch};
+use super::held_file::HeldFile;
 
 /// A scenario file may call itself anything.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
@@ -15,10 +20,27 @@ const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
 /// An attempt that is continued gets a new number, so that two running apps never write the same file.
 pub struct AttemptFolder {
     folder: PathBuf,
+    notes: Option<CrashNotes>,
     lesson: String,
+    /// The attempt that is being replayed, while the open one stays open.
+    replayed: Option<Replayed>,
     /// To be removed once its continuation is written.
-    continued: Option<PathBuf>,
-    open: Option<(PathBuf, File)>,
+    continued: Option<Continued>,
+    /// Of the open attempt, once it is written.
+    path: Option<PathBuf>,
+    file: Option<HeldFile>,
+    watch: Option<Arc<CrashWatch>>,
+}
+
+struct Replayed {
+    /// `None` if the file has to stay: another app plays it, or it shows a bug.
+    continued: Option<Continued>,
+    watch: Option<Arc<CrashWatch>>,
+}
+
+struct Continued {
+    path: PathBuf,
+    file: HeldFile,
 }
 
 struct AttemptFile {
@@ -30,7 +52,16 @@ struct AttemptFile {
 impl AttemptFolder {
     #[must_use]
     pub fn new(folder: PathBuf) -> Self {
-        Self { folder, lesson: String::new(), continued: None, open: None }
+        let lesson = String::new();
+        Self { folder, notes: None, lesson, replayed: None, continued: None, path: None, file: None, watch: None }
+    }
+
+    /// The folder `attempts`, with notes about crashes beside it.
+    #[must_use]
+    pub fn in_data_folder(data: &Path) -> Self {
+        let mut attempts = Self::new(data.join("attempts"));
+        attempts.notes = Some(CrashNotes::in_data_folder(data));
+        attempts
     }
 
     fn files(&self) -> impl Iterator<Item = AttemptFile> {
@@ -51,29 +82,75 @@ impl AttemptFolder {
         self.latest_file(lesson).map(|file| file.path)
     }
 
+    /// The latest attempt, unless it has crashed or is the first after a crash: then the one that shows the bug.
+    pub(crate) fn path_to_report(&self, lesson: &str) -> Option<PathBuf> {
+        let latest = self.latest_file(lesson)?;
+        let before = self.path_of(lesson, latest.number.saturating_sub(1).into());
+        let crashed = |notes: &CrashNotes| notes.reproduction(&latest.path).or_else(|| notes.reproduction(&before));
+        Some(self.notes.as_ref().and_then(crashed).filter(|path| path.is_file()).unwrap_or(latest.path))
+    }
+
+    fn path_of(&self, lesson: &str, number: u64) -> PathBuf {
+        self.folder.join(format!("{}-{number}.jsonl", utf8_percent_encode(lesson, ESCAPED)))
+    }
+
+    /// Holds the latest attempt, so that no other app goes on with it too. `None` if another app holds it.
+    fn hold_latest(&self, lesson: &str) -> io::Result<Option<Continued>> {
+        let path = self.latest_path(lesson).ok_or(ErrorKind::NotFound)?;
+        Ok(HeldFile::open(&path)?.map(|file| Continued { path, file }))
+    }
+
     fn write(&mut self, text: &str) -> io::Result<()> {
         fs::create_dir_all(&self.folder)?;
         let mut temporary = tempfile::NamedTempFile::new_in(&self.folder)?;
         temporary.as_file_mut().write_all(text.as_bytes())?;
         temporary.as_file().sync_all()?;
-        if let Some((path, file)) = &mut self.open {
-            // Windows does not replace a file that is open.
-            *file = temporary.as_file().try_clone()?;
-            return Ok(temporary.persist(path).map(drop)?);
+
+        // Windows does not replace a file that is open.
+        self.file = None;
+        let path = match self.path.clone() {
+            Some(path) => temporary.persist(&path).map(|_| path)?,
+            None => self.persist_as_next(temporary)?,
+        };
+        self.file = HeldFile::open(self.path.insert(path))?;
+        if self.file.is_none() {
+            // Another app was quicker to take it for a closed attempt. The next write begins a new file.
+            self.path = None;
+            return Err(io::Error::other("another podlab has opened the attempt"));
         }
+
+        if let Some(Continued { path, file }) = self.continued.take().filter(|continued| continued.file.is_exclusive) {
+            drop(file);
+            // If it stays, it is one more old attempt.
+            drop(fs::remove_file(path));
+        }
+        Ok(())
+    }
+
+    fn persist_as_next(&self, mut temporary: tempfile::NamedTempFile) -> io::Result<PathBuf> {
         let mut number = self.latest_file(&self.lesson).map_or(0, |file| u64::from(file.number));
-        self.open = loop {
+        loop {
             number += 1;
-            let path = self.folder.join(format!("{}-{number}.jsonl", utf8_percent_encode(&self.lesson, ESCAPED)));
+            let path = self.path_of(&self.lesson, number);
             match temporary.persist_noclobber(&path) {
-                Ok(file) => break Some((path, file)),
+                Ok(_) => return Ok(path),
                 Err(taken) if taken.error.kind() == ErrorKind::AlreadyExists => temporary = taken.file,
                 Err(failed) => return Err(failed.error),
             }
-        };
-        // If it stays, it is one more old attempt.
-        drop(self.continued.take().map(fs::remove_file));
-        Ok(())
+        }
+    }
+
+    fn note_saved(&self) {
+        if let (Some(watch), Some(path)) = (&self.watch, &self.path) {
+            watch.saved_as(path);
+        }
+    }
+}
+
+impl Drop for AttemptFolder {
+    fn drop(&mut self) {
+        self.cancel_replay();
+        self.end();
     }
 }
 
@@ -87,22 +164,75 @@ impl AttemptStore for AttemptFolder {
     }
 
     fn latest(&self, lesson: &str) -> Result<Option<String>, String> {
-        self.latest_path(lesson)
-            .map(|path| super::attempt_file::read(&path).map_err(|error| format!("{error:#}")))
-            .transpose()
+        self.latest_path(lesson).map(|path| attempt_file::read(&path).map_err(|error| format!("{error:#}"))).transpose()
     }
 
     fn begin(&mut self, lesson: &str, is_continued: bool) {
-        self.continued = self.latest_path(lesson).filter(|_| is_continued);
-        (self.lesson, self.open) = (lesson.to_owned(), None);
+        self.end();
+        lesson.clone_into(&mut self.lesson);
+
+        let (continued, replay_watch) = match self.replayed.take() {
+            Some(Replayed { continued, watch }) => (continued, watch),
+            None => (is_continued.then(|| self.hold_latest(lesson).ok().flatten()).flatten(), None),
+        };
+        self.continued = continued.filter(|_| is_continued);
+
+        let earlier_crash = replay_watch.inspect(|watch| watch.end()).and_then(|watch| watch.earlier);
+        self.watch = self.notes.as_ref().map(|notes| notes.watch_playing(lesson, earlier_crash));
     }
 
     fn replace(&mut self, text: &str) -> Result<(), String> {
-        self.write(text).map_err(|error| format!("{}: {error}", self.folder.display()))
+        self.write(text).map_err(|error| format!("{}: {error}", self.folder.display()))?;
+        self.note_saved();
+        Ok(())
     }
 
     fn append(&mut self, lines: &str) -> Result<(), String> {
-        let (path, file) = self.open.as_mut().expect("`replace` comes first");
-        file.write_all(lines.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))
+        let (path, held) = self.path.as_ref().zip(self.file.as_mut()).expect("`replace` comes first");
+        held.file.write_all(lines.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))?;
+        self.note_saved();
+        Ok(())
+    }
+
+    fn end(&mut self) {
+        if let Some(watch) = self.watch.take() {
+            watch.end();
+        }
+        self.continued = None;
+        self.path = None;
+        self.file = None;
+    }
+
+    fn begin_replay(&mut self, lesson: &str, text: &str) -> Ending {
+        self.cancel_replay();
+        let is_unchanged = |path: &Path| attempt_file::read(path).is_ok_and(|now| now == text);
+
+        let (ending, replayed) = match self.hold_latest(lesson) {
+            Ok(Some(held)) if is_unchanged(&held.path) => {
+                let (ending, watch) = self.notes.as_ref().map(|notes| notes.watch_replay(lesson, &held.path)).unzip();
+                let ending = ending.unwrap_or(Ending::Closed);
+                let continued = Some(held).filter(|_| !matches!(ending, Ending::Crashed(_)));
+                (ending, Replayed { continued, watch })
+            }
+            Ok(_) => (Ending::StillOpen, Replayed { continued: None, watch: None }),
+            // It cannot be written, so it is not ours to remove.
+            Err(_) => (Ending::Closed, Replayed { continued: None, watch: None }),
+        };
+        self.replayed = Some(replayed);
+        ending
+    }
+
+    fn cancel_replay(&mut self) {
+        if let Some(watch) = self.replayed.take().and_then(|replayed| replayed.watch) {
+            watch.end();
+        }
+        if let Some(watch) = &self.watch {
+            watch.take_blame();
+        }
+    }
+
+    fn witness(&self) -> Option<Arc<dyn Witness>> {
+        let watch = self.replayed.as_ref().map_or(&self.watch, |replayed| &replayed.watch).clone()?;
+        Some(watch)
     }
 }

@@ -12,12 +12,20 @@ pub fn variable(name: &str) -> Option<String> {
     std::env::var(name).ok()
 }
 
+fn locale() -> Option<String> {
+    ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(|name| variable(name).filter(|tag| !tag.is_empty()))
+}
+
 /// The language that the locale variables ask for.
 #[must_use]
 pub fn language() -> Language {
-    let asked =
-        ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(|name| variable(name).filter(|tag| !tag.is_empty()));
-    Language::from_tag(&asked.unwrap_or_default())
+    Language::from_tag(&locale().unwrap_or_default())
+}
+
+/// The display language of Windows, unless a locale variable is set. Windows itself sets none.
+pub(crate) fn system_language() -> Option<Language> {
+    let tag = (cfg!(windows) && locale().is_none()).then(sys_locale::get_locale)??;
+    Some(Language::from_tag(&tag))
 }
 
 /// Whether the locale variables name a language other than English.
@@ -26,12 +34,16 @@ pub fn is_chinese() -> bool {
     language() != Language::English
 }
 
-/// Where the kubeconfig of a served cluster goes: the user's runtime folder, else the folder for temporary files.
+/// For files that last as long as podlab runs: the user's runtime folder, else the folder for temporary files.
+pub(crate) fn runtime_folder() -> PathBuf {
+    let runtime = variable("XDG_RUNTIME_DIR").filter(|folder| !folder.is_empty()).map(PathBuf::from);
+    runtime.unwrap_or_else(std::env::temp_dir)
+}
+
+#[deprecated(note = "others can guess this name; a served cluster gets a folder with a random one")]
 #[must_use]
 pub fn kubeconfig_file() -> PathBuf {
-    let runtime = variable("XDG_RUNTIME_DIR").filter(|folder| !folder.is_empty()).map(PathBuf::from);
-    let folder = runtime.unwrap_or_else(std::env::temp_dir);
-    folder.join(format!("podlab-{}", std::process::id())).join("kubeconfig")
+    runtime_folder().join(format!("podlab-{}", std::process::id())).join("kubeconfig")
 }
 
 /// Where progress, attempts and own lessons are kept: the user's data folder, or `PODLAB_DATA`.

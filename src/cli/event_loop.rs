@@ -1,15 +1,17 @@
 //! The event loop: waits for an event or the next frame, updates the app, draws. While time is paused it only waits for events.
 
+use std::collections::VecDeque;
 use std::io;
 use std::time::{Duration, Instant};
 
-use crossterm::event::{self, Event};
+use crossterm::event::Event;
 use ratatui::Terminal;
 use ratatui::backend::Backend;
 
 use podlab_tui::App;
 
-use super::terminal;
+use super::event_reader::{BURST_EVENTS_MAX, EventReader};
+use super::{signals, terminal};
 
 /// Time between two frames while the simulation runs: thirty a second.
 const FRAME: Duration = Duration::from_millis(33);
@@ -18,8 +20,6 @@ const FRAME_TIME_MAX_MICROS: u64 = 100_000;
 
 /// How often the API server is polled while nothing else happens.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
-/// The largest number of events between two frames.
-const EVENTS_PER_FRAME_MAX: usize = 500;
 
 /// The result of waiting for an event.
 #[derive(Debug)]
@@ -59,15 +59,18 @@ pub trait InputSource {
     }
 }
 
-/// The events of the real terminal.
+/// The events of the real terminal. They end when it is gone, or when a signal asks podlab to end.
 pub struct Keyboard {
     last: Instant,
+    /// Started on first use.
+    reader: Option<EventReader>,
+    arrived: VecDeque<Event>,
 }
 
 impl Keyboard {
     #[must_use]
     pub fn new() -> Self {
-        Self { last: now() }
+        Self { last: now(), reader: None, arrived: VecDeque::new() }
     }
 }
 
@@ -84,14 +87,19 @@ fn now() -> Instant {
 
 impl InputSource for Keyboard {
     fn next(&mut self, timeout: Option<Duration>) -> io::Result<Next> {
-        match timeout {
-            Some(timeout) if !event::poll(timeout)? => Ok(Next::Nothing),
-            _ => event::read().map(Next::Event),
+        if self.arrived.is_empty() {
+            let reader = match &self.reader {
+                Some(reader) => reader,
+                None => self.reader.insert(EventReader::start()?),
+            };
+            let Some(burst) = reader.read(timeout)? else { return Ok(Next::End) };
+            self.arrived = burst.into();
         }
+        Ok(self.arrived.pop_front().map_or(Next::Nothing, Next::Event))
     }
 
     fn pending_event(&mut self) -> io::Result<Option<Event>> {
-        if event::poll(Duration::ZERO)? { event::read().map(Some) } else { Ok(None) }
+        Ok(self.arrived.pop_front())
     }
 
     fn elapsed(&mut self) -> u64 {
@@ -106,12 +114,13 @@ impl InputSource for Keyboard {
     }
 
     fn release_terminal(&mut self) -> io::Result<()> {
+        signals::set_terminal_lent(true);
         terminal::restore();
         Ok(())
     }
 
     fn reclaim_terminal(&mut self) -> io::Result<()> {
-        terminal::enter()
+        terminal::enter().inspect(|()| signals::set_terminal_lent(false))
     }
 }
 
@@ -133,11 +142,13 @@ where
         let timeout = if app.is_loading() { Some(Duration::ZERO) } else { timeout };
         match input.next(timeout)? {
             Next::Event(event) => {
-                app.on(event);
-                for _ in 0..EVENTS_PER_FRAME_MAX {
-                    let Some(event) = input.pending_event()? else { break };
-                    app.on(event);
+                let mut burst = vec![event];
+                while burst.len() < BURST_EVENTS_MAX
+                    && let Some(event) = input.pending_event()?
+                {
+                    burst.push(event);
                 }
+                app.on_burst(burst);
             }
             Next::Nothing => {}
             Next::End => break,
@@ -164,14 +175,16 @@ where
 {
     input.release_terminal()?;
     if let Some(mut shell) = app.start_shell() {
-        while !shell.has_exited() {
+        while !shell.has_exited() && !signals::is_ending() {
             input.sleep(POLL_INTERVAL);
             app.tick(input.elapsed());
             app.handle_requests();
         }
     }
     input.reclaim_terminal()?;
-    terminal.clear().map_err(io::Error::other)
+
+    // This clears the screen. `clear` would ask the terminal for its cursor and wait, for ever if it has gone away meanwhile.
+    terminal.size().and_then(|size| terminal.resize(size.into())).map_err(io::Error::other)
 }
 
 fn draw<B: Backend>(app: &mut App, terminal: &mut Terminal<B>) -> io::Result<()>

@@ -3,6 +3,7 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
+use super::escaping_writer::EscapingWriter;
 use super::{BAD_INPUT, NOT_MET};
 
 #[derive(Debug, thiserror::Error)]
@@ -34,5 +35,5 @@ impl Failure {
 /// Tells on standard error of something that does not end the command.
 pub(crate) fn warn(message: impl Display) {
     // If standard error is gone, there is nobody left to tell.
-    drop(writeln!(io::stderr(), "warning: {message}"));
+    drop(writeln!(EscapingWriter(&mut io::stderr()), "warning: {message}"));
 }

@@ -4,18 +4,22 @@
 //! do about it.
 //!
 //! Reading order: [`args`], [`failure`], [`sources`], then one file per command. What the app needs of a computer is here
-//! too: [`event_loop`], [`terminal`], [`progress_file`], [`attempt_folder`], [`local_host`].
+//! too: [`event_loop`], [`terminal`], [`progress_file`], [`attempt_folder`], [`local_host`]. However podlab ends,
+//! nothing is lost: `signals`, [`panic_hook`], `crash_notes`, `cleanup`.
 
 pub mod args;
 pub mod attempt_file;
 pub mod attempt_folder;
 pub mod bench;
 pub mod class;
+mod cleanup;
 mod compat;
 pub mod completions;
+mod crash_notes;
 pub mod environment;
 mod escaping_writer;
 pub mod event_loop;
+mod event_reader;
 pub mod explain;
 pub mod failure;
 pub mod fidelity;
@@ -23,13 +27,16 @@ pub mod files;
 mod fuzz;
 pub mod grade;
 mod grade_process;
+mod held_file;
 pub mod images;
+mod kubeconfig;
 pub mod kubectl;
 pub mod lint;
 pub mod list;
 pub mod local_host;
 pub mod man;
 pub mod new;
+pub mod panic_hook;
 pub mod plain;
 pub mod play;
 pub mod png;
@@ -42,6 +49,7 @@ pub mod run;
 pub mod serve;
 pub mod sh;
 pub mod shot;
+mod signals;
 pub mod sources;
 pub mod terminal;
 pub mod test;

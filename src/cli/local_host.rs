@@ -12,6 +12,7 @@ use podlab_wire::server::Server;
 use podlab_wire::session_channel::{self, SessionReceiver};
 
 use super::environment;
+use super::kubeconfig::Kubeconfig;
 
 /// Starts the API server on first use.
 #[derive(Default)]
@@ -21,7 +22,7 @@ pub struct LocalHost {
 
 struct EmbeddedApiServer {
     receiver: SessionReceiver,
-    kubeconfig: PathBuf,
+    kubeconfig: Kubeconfig,
     // Dropping the server ends it.
     _server: Server,
 }
@@ -29,22 +30,22 @@ struct EmbeddedApiServer {
 impl HostServices for LocalHost {
     fn start_api_server(&mut self) -> Result<PathBuf, String> {
         if let Some(server) = &self.server {
-            return Ok(server.kubeconfig.clone());
+            return Ok(server.kubeconfig.path.clone());
         }
         let address = SocketAddr::from(([127, 0, 0, 1], 0));
         let identity = Identity::new(address.ip()).map_err(|error| error.to_string())?;
         let (sender, receiver) = session_channel::open();
         let server = Server::start(address, &identity, sender).map_err(|error| format!("cannot listen: {error}"))?;
-        let kubeconfig = environment::kubeconfig_file();
         let url = format!("https://{}", server.address());
-        kubeconfig::write(&kubeconfig, &kubeconfig::text(&identity, &url))
-            .map_err(|error| format!("cannot write {}: {error}", kubeconfig.display()))?;
-        self.server = Some(EmbeddedApiServer { receiver, kubeconfig: kubeconfig.clone(), _server: server });
-        Ok(kubeconfig)
+        let kubeconfig =
+            Kubeconfig::temporary(&kubeconfig::text(&identity, &url)).map_err(|error| format!("{error:#}"))?;
+        let path = kubeconfig.path.clone();
+        self.server = Some(EmbeddedApiServer { receiver, kubeconfig, _server: server });
+        Ok(path)
     }
 
     fn kubeconfig(&self) -> Option<&Path> {
-        self.server.as_ref().map(|server| server.kubeconfig.as_path())
+        self.server.as_ref().map(|server| server.kubeconfig.path.as_path())
     }
 
     fn handle_requests(&mut self, session: Option<&mut Session>) -> bool {
@@ -78,16 +79,6 @@ impl HostServices for LocalHost {
 #[expect(clippy::print_stdout, reason = "the terminal belongs to the shell by now, and this is its first line")]
 fn println_to_terminal(text: &str) {
     println!("{text}");
-}
-
-impl Drop for LocalHost {
-    fn drop(&mut self) {
-        if let Some(server) = &self.server {
-            // A kubeconfig to a server that is gone is of no use; nothing else is in its folder.
-            drop(std::fs::remove_file(&server.kubeconfig));
-            drop(server.kubeconfig.parent().map(std::fs::remove_dir));
-        }
-    }
 }
 
 /// A shell that has the terminal.

@@ -5,13 +5,14 @@ use std::process::Command;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
-use anyhow::{Context, ensure};
+use anyhow::{Context, anyhow};
 
 use podlab_tui::App;
 use podlab_tui::plain::{Block, PlainMode};
 
-use super::environment;
 use super::event_loop::{InputSource, Keyboard};
+use super::event_reader::has_to_end;
+use super::{environment, files, play, signals};
 
 const TICK_MICROS: u64 = 50_000;
 /// In a script, a command that has not ended after two minutes gives way to the next line.
@@ -26,13 +27,21 @@ struct LinePlayer<'o> {
 /// Plays until `quit` or the end of the input.
 pub fn play(app: &mut App, out: &mut dyn Write) -> io::Result<()> {
     let mut player = LinePlayer { app, plain: PlainMode::default(), out };
-    player.tick(0)?;
-    if io::stdin().is_terminal() { player.read_terminal() } else { player.read_script() }
+    let ended = if io::stdin().is_terminal() {
+        signals::catch()?;
+        player.read_terminal().or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
+    } else {
+        player.read_script()
+    };
+
+    play::save_at_end(app);
+    ended
 }
 
 impl LinePlayer<'_> {
     /// Time runs while the user reads and types.
     fn read_terminal(&mut self) -> io::Result<()> {
+        self.tick(0)?;
         let mut clock = Keyboard::new();
         while !self.app.is_over() {
             // A thread for each line, so that none reads the terminal while an editor has it.
@@ -41,6 +50,7 @@ impl LinePlayer<'_> {
             let line = loop {
                 match receiver.recv_timeout(Duration::from_micros(TICK_MICROS)) {
                     Ok(line) => break line?,
+                    Err(RecvTimeoutError::Timeout) if has_to_end() => return Ok(()),
                     Err(RecvTimeoutError::Timeout) => self.tick(clock.elapsed().min(2 * TICK_MICROS))?,
                     Err(RecvTimeoutError::Disconnected) => return Ok(()),
                 }
@@ -52,6 +62,7 @@ impl LinePlayer<'_> {
 
     /// Time passes only during commands, so that a script always prints the same.
     fn read_script(&mut self) -> io::Result<()> {
+        self.tick(0)?;
         for line in io::stdin().lines() {
             self.enter(line?.trim_start_matches('\u{feff}'), SCRIPT_TICKS_MAX)?;
             if self.app.is_over() {
@@ -82,7 +93,9 @@ impl LinePlayer<'_> {
     }
 
     fn tick(&mut self, micros: u64) -> io::Result<()> {
-        self.app.finish_loading();
+        while self.app.loading_percent().is_some() && !signals::is_ending() {
+            self.app.tick(0);
+        }
         self.app.tick(micros);
         self.app.handle_requests();
         let blocks = self.plain.poll(self.app);
@@ -101,8 +114,19 @@ fn edit(text: &str) -> anyhow::Result<String> {
     std::fs::write(&path, text)?;
     let editor = environment::editor();
     let mut words = editor.split_whitespace();
+    signals::set_terminal_lent(true);
     let status = Command::new(words.next().expect("the name is not blank")).args(words).arg(&path).status();
+    signals::set_terminal_lent(false);
     let status = status.with_context(|| format!("cannot start {editor}; set EDITOR to another editor"))?;
-    ensure!(status.success(), "{editor} ended with {status}; nothing is changed");
-    Ok(std::fs::read_to_string(&path)?)
+
+    let failure = match files::read_text(&path) {
+        Ok(edited) if status.success() => return Ok(edited),
+        Ok(_) => anyhow!("{editor} ended with {status}; nothing is changed"),
+        Err(error) => error,
+    };
+    // As kubectl does, keep what the user has written.
+    if std::fs::read(&path).is_ok_and(|bytes| bytes != text.as_bytes()) {
+        return Err(anyhow!("{failure:#}. Your text is in {}", path.keep()?.display()));
+    }
+    Err(failure)
 }

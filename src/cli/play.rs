@@ -14,11 +14,12 @@ use podlab_tui::theme::Theme;
 use super::args;
 use super::attempt_folder::AttemptFolder;
 use super::event_loop::{Keyboard, run};
-use super::failure::Failure;
+use super::event_reader::has_to_end;
+use super::failure::{Failure, warn};
 use super::local_host::LocalHost;
 use super::progress_file::ProgressFile;
 use super::terminal::TerminalGuard;
-use super::{environment, plain, sources};
+use super::{environment, plain, signals, sources};
 
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -72,10 +73,20 @@ pub fn play(args: &args::Play, language: Option<Language>, out: &mut dyn Write) 
 }
 
 pub(super) fn run_on_terminal(app: &mut App) -> io::Result<()> {
+    signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
     let ended = run(app, screen.terminal(), &mut Keyboard::new());
+    drop(screen);
+
+    save_at_end(app);
+    ended.or_else(|error| if has_to_end() { Ok(()) } else { Err(error) })
+}
+
+pub(super) fn save_at_end(app: &mut App) {
     app.close_attempt();
-    ended
+    if let Some(error) = app.lesson_list().save_error() {
+        warn(format_args!("your progress is not saved: {error}"));
+    }
 }
 
 /// The app at home, with the user's attempts, and with the lessons of `folders` and of the data folder.
@@ -87,7 +98,7 @@ pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App,
     }
     lessons.extend(sources::own_lessons());
     if let Some(data) = environment::data_folder() {
-        app.keep_attempts_in(Box::new(AttemptFolder::new(data.join("attempts"))));
+        app.keep_attempts_in(Box::new(AttemptFolder::in_data_folder(&data)));
     }
     app.add_lessons(
         lessons.into_iter().map(|lesson| lesson.map_err(|error| error.to_string())).collect(),
@@ -103,7 +114,8 @@ pub(super) fn learners_app(options: Options, folders: &[PathBuf]) -> Result<App,
 pub fn app(scenario: Option<Arc<Scenario>>, options: Options) -> io::Result<App> {
     let store = options.progress.map(|path| Box::new(ProgressFile(path)) as Box<dyn ProgressStore>);
     let lesson_list = LessonList::built_in(store).map_err(io::Error::other)?;
-    let locale = Locale::new(options.language.or(lesson_list.language()).unwrap_or_default());
+    let language = options.language.or(lesson_list.language()).or_else(environment::system_language);
+    let locale = Locale::new(language.unwrap_or_default());
     let mut app = App::new(lesson_list, options.theme, locale, Start { seed: options.seed, speed: options.speed })
         .with_host(Box::<LocalHost>::default());
     if let Some(scenario) = scenario {

@@ -4,7 +4,6 @@ use std::io::{BufRead, Write};
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use podlab_cluster::{Addon, ClusterSpec, NetworkSpec, NodePool};
 use podlab_engine::SimDuration;
@@ -18,8 +17,9 @@ use podlab_wire::session_channel::SessionSender;
 use podlab_wire::{bare, kubeconfig, serving, session_channel, token_key};
 
 use super::args::{self, Like};
-use super::failure::Failure;
-use super::{environment, sources};
+use super::failure::{Failure, warn};
+use super::kubeconfig::Kubeconfig;
+use super::{signals, sources};
 use podlab_session::quoted;
 
 /// The clock of a served cluster starts this long before the real time, so that the two agree once it has booted.
@@ -45,22 +45,27 @@ pub fn serve(args: &args::Serve, out: &mut dyn Write) -> Result<u8, Failure> {
     let server = Server::start(address, &identity, sender.clone()).map_err(|error| {
         Failure::input(format!("cannot listen at {address}: {error}; give another address with --listen"))
     })?;
-    let path = args.kubeconfig.clone().unwrap_or_else(environment::kubeconfig_file);
-    let url = format!("https://{}", reachable(server.address()));
-    kubeconfig::write(&path, &kubeconfig::text(&identity, &url)).map_err(|error| {
-        Failure::input(format!("cannot write {}: {error}; give another path with --kubeconfig", path.display()))
-    })?;
+
+    // Before the kubeconfig is changed, so that no signal can come between that and its undoing.
+    signals::catch()?;
+    let text = kubeconfig::text(&identity, &format!("https://{}", reachable(server.address())));
+    let written = match &args.kubeconfig {
+        Some(path) => Kubeconfig::merged(path, &text),
+        None => Kubeconfig::temporary(&text),
+    };
+    let kubeconfig =
+        written.map_err(|error| Failure::input(format!("{error:#}; give another path with --kubeconfig")))?;
+
     // `ready` comes first: whoever waits for that line may read no further.
     writeln!(out, "ready")?;
-    writeln!(out, "{}", export_command(&path))?;
+    writeln!(out, "{}", export_command(&kubeconfig.path))?;
     out.flush()?;
-    let stop = Arc::new(AtomicBool::new(false));
-    stop_on_signal(&stop)?;
     read_faults(sender);
-    serving::serve_and_report(&mut session, &mut receiver, args.speed, &stop, &mut |exceeded| {
-        // The cluster is served on if nobody reads the warning.
-        drop(writeln!(std::io::stderr(), "warning: {exceeded}"));
+    serving::serve_and_report(&mut session, &mut receiver, args.speed, signals::end_flag(), &mut |exceeded| {
+        warn(exceeded)
     });
+
+    kubeconfig.remove().map_err(|error| Failure::NotMet(format!("{error:#}")))?;
     Ok(0)
 }
 
@@ -158,17 +163,6 @@ fn export_command(path: &Path) -> String {
     } else {
         format!("export KUBECONFIG={}", quoted(&text))
     }
-}
-
-fn stop_on_signal(stop: &Arc<AtomicBool>) -> Result<(), Failure> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let stop = Arc::clone(stop);
-    spawn("podlab-signals", move || {
-        // Without a handler, the signal ends the process by itself.
-        if runtime.block_on(termination_signal()).is_ok() {
-            stop.store(true, Ordering::Relaxed);
-        }
-    })
 }
 
 /// Waits for Ctrl-C, for SIGTERM on Unix, or for the console to be closed on Windows.

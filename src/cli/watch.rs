@@ -11,10 +11,11 @@ use podlab_tui::App;
 use podlab_tui::author_pane::AuthorMode;
 
 use super::event_loop::{self, InputSource, Keyboard, Next};
+use super::event_reader::has_to_end;
 use super::failure::Failure;
 use super::files::read_text;
 use super::terminal::TerminalGuard;
-use super::{play, sources};
+use super::{play, signals, sources};
 
 /// The file is read this often. Unlike notifications, that also works on network drives and with editors that rename.
 const POLL_INTERVAL: Duration = Duration::from_millis(150);
@@ -50,12 +51,14 @@ pub(super) fn play_file(args: &Watch, mode: AuthorMode, language: Option<Languag
         seen: text,
         waited: Duration::ZERO,
     };
+    signals::catch()?;
     let mut screen = TerminalGuard::take_over()?;
     loop {
-        event_loop::run(&mut app, screen.terminal(), &mut input)?;
-        if app.is_over() {
+        let ended = event_loop::run(&mut app, screen.terminal(), &mut input);
+        if app.is_over() || has_to_end() {
             return Ok(app);
         }
+        ended?;
         input.loaded.clone_from(&input.seen);
         app.reload_scenario(input.loaded.clone());
     }

@@ -87,6 +87,8 @@ mod terminal;
 /// Source conventions: crate dependencies, file sizes, module docs.
 mod tidy;
 /// The `why` explanations.
+/// Kubeconfigs, progress, attempts and pasted text, however podlab ends.
+mod user_data;
 mod volumes;
 mod why;
 /// The Kubernetes API over HTTPS, with the real kubectl as client.

@@ -1,0 +1,81 @@
+//! Reads the terminal's events on a thread of its own.
+//!
+//! crossterm never returns from reading a terminal that is gone, so the app must not be the one that waits in it.
+
+use std::io::{self, IsTerminal};
+use std::sync::atomic::Ordering;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::time::Duration;
+
+use crossterm::event::{self, Event, KeyCode, KeyEventKind};
+
+use super::signals;
+
+/// How often the app looks up from waiting, to see whether it has to end.
+const CHECK_INTERVAL: Duration = Duration::from_millis(250);
+/// More keys of text than this at once are the beginning of a paste.
+const TYPED_KEYS_MAX: usize = 8;
+/// A paste arrives in pieces, and is over after this long a pause.
+const PASTE_PAUSE: Duration = Duration::from_millis(10);
+/// The largest number of events between two frames.
+pub(crate) const BURST_EVENTS_MAX: usize = 1 << 21;
+
+/// It reads only when it is asked to, so that it takes nothing from a shell that has the terminal.
+pub(crate) struct EventReader {
+    timeouts: Sender<Option<Duration>>,
+    bursts: Receiver<io::Result<Vec<Event>>>,
+}
+
+impl EventReader {
+    pub(crate) fn start() -> io::Result<Self> {
+        let (timeouts, asked) = mpsc::channel();
+        let (answers, bursts) = mpsc::channel();
+        let answer = move || asked.into_iter().try_for_each(|timeout| answers.send(read_burst(timeout)));
+        std::thread::Builder::new().name("podlab-keys".to_owned()).spawn(answer)?;
+        Ok(Self { timeouts, bursts })
+    }
+
+    /// The events that arrive together, or none if `timeout` passes first. `None` when the app has to end.
+    pub(crate) fn read(&self, timeout: Option<Duration>) -> io::Result<Option<Vec<Event>>> {
+        if signals::is_ending() {
+            return Ok(None);
+        }
+        self.timeouts.send(timeout).map_err(io::Error::other)?;
+
+        loop {
+            match self.bursts.recv_timeout(CHECK_INTERVAL) {
+                Ok(burst) => return burst.map(Some),
+                Err(RecvTimeoutError::Timeout) if has_to_end() => return Ok(None),
+                Err(RecvTimeoutError::Timeout) => {}
+                Err(error) => return Err(io::Error::other(error)),
+            }
+        }
+    }
+}
+
+/// Whether a signal has asked podlab to end, or the terminal that it had is gone. That counts as such a signal.
+pub(crate) fn has_to_end() -> bool {
+    if !io::stdin().is_terminal() {
+        signals::end_flag().store(true, Ordering::Relaxed);
+    }
+    signals::is_ending()
+}
+
+fn read_burst(timeout: Option<Duration>) -> io::Result<Vec<Event>> {
+    let mut events = Vec::new();
+    let mut text_keys = 0;
+    let mut timeout = timeout;
+
+    while events.len() < BURST_EVENTS_MAX && timeout.map_or(Ok(true), event::poll)? {
+        match event::read()? {
+            Event::Key(key) if key.kind == KeyEventKind::Release => {}
+            Event::Key(key) => {
+                text_keys += usize::from(matches!(key.code, KeyCode::Char(_) | KeyCode::Enter));
+                events.push(Event::Key(key));
+            }
+            other => events.push(other),
+        }
+        timeout = Some(if text_keys > TYPED_KEYS_MAX { PASTE_PAUSE } else { Duration::ZERO });
+    }
+    Ok(events)
+}

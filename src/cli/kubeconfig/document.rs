@@ -1,0 +1,170 @@
+//! The contents of a kubeconfig, with every field that it has, and podlab's entries in it.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Result, bail, ensure};
+use serde_json::{Map, Value, json};
+
+use podlab_model::yaml;
+
+/// Each list, and the field of its entries that holds their settings.
+const LISTS: [(&str, &str); 3] = [("clusters", "cluster"), ("users", "user"), ("contexts", "context")];
+const CURRENT: &str = "current-context";
+/// The name of the extension that marks podlab's entries. kubectl keeps extensions when it writes the file.
+const MARK: &str = "podlab.dev/served";
+/// In the mark: the context that was current before.
+const PREVIOUS: &str = "previous-context";
+
+/// The names in a kubeconfig of podlab alone.
+const CLUSTER: &str = "podlab";
+const USER: &str = podlab_wire::identity::ADMIN;
+
+pub(super) struct Document {
+    fields: Map<String, Value>,
+    is_json: bool,
+}
+
+impl Document {
+    pub(super) fn parse(text: &str) -> Result<Self> {
+        let mut documents = yaml::read("it", text).map_err(|error| anyhow::Error::msg(error.to_string()))?;
+        ensure!(documents.len() <= 1, "it has several YAML documents, and a kubeconfig has one");
+        let fields = match documents.pop().map(|document| document.value) {
+            None => Map::new(),
+            Some(Value::Object(fields)) => fields,
+            Some(_) => bail!("it is no kubeconfig"),
+        };
+
+        let is_kubeconfig = match fields.get("kind") {
+            Some(kind) => kind == "Config",
+            None => fields.is_empty() || LISTS.iter().any(|(list, _)| fields.contains_key(*list)),
+        };
+        ensure!(is_kubeconfig, "it is no kubeconfig");
+        for (list, _) in LISTS {
+            ensure!(fields.get(list).is_none_or(|it| it.is_array() || it.is_null()), "its `{list}` is no list");
+        }
+
+        let mut document = Self { fields, is_json: text.trim_start_matches('\u{feff}').trim_start().starts_with('{') };
+        if document.is_from_older_podlab() {
+            document.fields.retain(|name, _| name != CURRENT && LISTS.iter().all(|(list, _)| list != name));
+        }
+        Ok(document)
+    }
+
+    /// Earlier versions wrote a whole file without marks, and left it behind.
+    fn is_from_older_podlab(&self) -> bool {
+        let has_only = |list: &str, name: &str| matches!(self.list(list), [entry] if entry["name"] == name);
+        has_only("clusters", CLUSTER)
+            && has_only("users", USER)
+            && has_only("contexts", &format!("{USER}@{CLUSTER}"))
+            && self.owners().is_empty()
+    }
+
+    pub(super) fn text(&self) -> String {
+        let value = Value::Object(self.fields.clone());
+        if self.is_json { format!("{value:#}\n") } else { yaml::write(&value) }
+    }
+
+    fn list(&self, name: &str) -> &[Value] {
+        self.fields.get(name).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+    }
+
+    fn marks(&self) -> impl Iterator<Item = &Value> {
+        LISTS.iter().flat_map(|(list, field)| self.list(list).iter().filter_map(|entry| mark(entry, field)))
+    }
+
+    /// The IDs of the podlabs that have entries.
+    pub(super) fn owners(&self) -> Vec<String> {
+        let ids: BTreeSet<&str> = self.marks().filter_map(|mark| mark["id"].as_str()).collect();
+        // An ID becomes part of the name of a file.
+        ids.into_iter()
+            .filter(|id| id.chars().all(|letter| letter.is_ascii_alphanumeric()))
+            .map(str::to_owned)
+            .collect()
+    }
+
+    /// Adds the entries of podlab's own kubeconfig under names that are free, and makes its context the current one.
+    pub(super) fn add(&mut self, id: &str, own_text: &str) -> Result<()> {
+        let own = yaml::read("podlab", own_text).map_err(|error| anyhow::Error::msg(error.to_string()))?;
+        let Some(own) = own.into_iter().next().map(|document| document.value) else { bail!("there is nothing to add") };
+
+        let names: Vec<&Value> =
+            LISTS.iter().flat_map(|(list, _)| self.list(list)).map(|entry| &entry["name"]).collect();
+        let is_free =
+            |cluster: &String| names.iter().all(|name| *name != cluster && **name != format!("{USER}@{cluster}"));
+        let numbered = (2_u64..).map(|number| format!("{CLUSTER}-{number}"));
+        let cluster = std::iter::once(CLUSTER.to_owned()).chain(numbered).find(is_free).expect("numbers do not end");
+        let context = format!("{USER}@{cluster}");
+        // kubeadm has the same name for the administrator of every real cluster.
+        let user = if names.is_empty() { USER } else { &context };
+
+        let previous = self.fields.insert(CURRENT.to_owned(), context.as_str().into());
+        let extension = json!({"id": id, "context": context, PREVIOUS: previous});
+        let entries = [
+            (cluster.as_str(), own["clusters"][0]["cluster"].clone()),
+            (user, own["users"][0]["user"].clone()),
+            (context.as_str(), json!({"cluster": cluster, "user": user})),
+        ];
+        for ((list, field), (name, mut settings)) in LISTS.into_iter().zip(entries) {
+            settings["extensions"] = json!([{"name": MARK, "extension": extension}]);
+            let mut all = self.list(list).to_vec();
+            all.push(json!({"name": name, field: settings}));
+            self.fields.insert(list.to_owned(), all.into());
+        }
+
+        self.fields.entry("apiVersion").or_insert("v1".into());
+        self.fields.entry("kind").or_insert("Config".into());
+        Ok(())
+    }
+
+    /// Removes the entries of one podlab. Whatever pointed to its context points to the one that was current before.
+    pub(super) fn remove(&mut self, id: &str) {
+        let Some(own) = self.marks().find(|mark| mark["id"] == id).cloned() else { return };
+        let is_own = |entry: &Value, field: &str| mark(entry, field).is_some_and(|mark| mark["id"] == id);
+
+        // The user may have renamed or deleted the context.
+        let contexts = self.list("contexts");
+        let mut gone: Vec<Value> =
+            contexts.iter().filter(|entry| is_own(entry, "context")).map(|entry| entry["name"].clone()).collect();
+        if contexts.iter().all(|entry| entry["name"] != own["context"]) {
+            gone.push(own["context"].clone());
+        }
+
+        if self.fields.get(CURRENT).is_some_and(|current| gone.contains(current)) {
+            self.fields.insert(CURRENT.to_owned(), own[PREVIOUS].as_str().unwrap_or("").into());
+        }
+        for (list, field) in LISTS {
+            let Some(entries) = self.fields.get_mut(list).and_then(Value::as_array_mut) else { continue };
+            entries.retain(|entry| !is_own(entry, field));
+            for previous in entries.iter_mut().filter_map(|entry| previous_context(entry, field)) {
+                if gone.contains(previous) {
+                    *previous = own[PREVIOUS].clone();
+                }
+            }
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.settings().next().is_none()
+    }
+
+    pub(super) fn says_the_same(&self, other: &Self) -> bool {
+        self.settings().count() == other.settings().count()
+            && self.settings().all(|(name, value)| other.fields.get(name) == Some(value))
+    }
+
+    /// The fields whose absence would make a difference to kubectl.
+    fn settings(&self) -> impl Iterator<Item = (&String, &Value)> {
+        let blanks = [Value::Null, json!(""), json!([]), json!({})];
+        let is_header = |name: &str| matches!(name, "apiVersion" | "kind");
+        self.fields.iter().filter(move |(name, value)| !is_header(name) && !blanks.contains(value))
+    }
+}
+
+fn mark<'e>(entry: &'e Value, field: &str) -> Option<&'e Value> {
+    entry[field]["extensions"].as_array()?.iter().find(|extension| extension["name"] == MARK)?.get("extension")
+}
+
+fn previous_context<'e>(entry: &'e mut Value, field: &str) -> Option<&'e mut Value> {
+    let extensions = entry.get_mut(field)?.get_mut("extensions")?.as_array_mut()?;
+    extensions.iter_mut().find(|extension| extension["name"] == MARK)?.get_mut("extension")?.get_mut(PREVIOUS)
+}

@@ -1,0 +1,91 @@
+//! Turns ctrl-c, SIGTERM and a closed window into a request to end, so that podlab can save and clean up first.
+
+use std::io;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, LazyLock};
+use std::time::Duration;
+
+use super::{NOT_MET, cleanup, terminal};
+
+/// How long podlab may take to end by itself. A simulation that hangs never looks at the request.
+const GRACE: Duration = Duration::from_secs(6);
+
+static IS_ENDING: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
+static IS_TERMINAL_LENT: AtomicBool = AtomicBool::new(false);
+
+/// Set once podlab is asked to end.
+pub(crate) fn end_flag() -> &'static Arc<AtomicBool> {
+    &IS_ENDING
+}
+
+pub(crate) fn is_ending() -> bool {
+    IS_ENDING.load(Ordering::Relaxed)
+}
+
+/// While a shell or an editor has the terminal, ctrl-c is meant for it. Windows sends it to every process of the console.
+pub(crate) fn set_terminal_lent(is_lent: bool) {
+    IS_TERMINAL_LENT.store(is_lent, Ordering::SeqCst);
+}
+
+/// The signals are caught from when this returns.
+pub(crate) fn catch() -> io::Result<()> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let listeners = runtime.block_on(async { Listeners::new() })?;
+    std::thread::Builder::new().name("podlab-signals".to_owned()).spawn(move || runtime.block_on(listeners.run()))?;
+    Ok(())
+}
+
+#[cfg(unix)]
+struct Listeners {
+    interrupt: tokio::signal::unix::Signal,
+    terminate: tokio::signal::unix::Signal,
+    hangup: Option<tokio::signal::unix::Signal>,
+}
+
+#[cfg(windows)]
+struct Listeners {
+    interrupt: tokio::signal::windows::CtrlC,
+    terminate: tokio::signal::windows::CtrlShutdown,
+    hangup: Option<tokio::signal::windows::CtrlClose>,
+}
+
+impl Listeners {
+    #[cfg(unix)]
+    fn new() -> io::Result<Self> {
+        use std::io::IsTerminal;
+        use tokio::signal::unix::{SignalKind, signal};
+
+        // `nohup` takes the output off the terminal and has SIGHUP ignored, which a listener would undo.
+        let has_terminal = io::stdout().is_terminal() || io::stderr().is_terminal();
+        let hangup = has_terminal.then(|| signal(SignalKind::hangup())).transpose()?;
+        Ok(Self { interrupt: signal(SignalKind::interrupt())?, terminate: signal(SignalKind::terminate())?, hangup })
+    }
+
+    #[cfg(windows)]
+    fn new() -> io::Result<Self> {
+        use tokio::signal::windows::{ctrl_c, ctrl_close, ctrl_shutdown};
+
+        Ok(Self { interrupt: ctrl_c()?, terminate: ctrl_shutdown()?, hangup: Some(ctrl_close()?) })
+    }
+
+    async fn run(mut self) {
+        loop {
+            tokio::select! {
+                _ = self.interrupt.recv() => {
+                    if !IS_TERMINAL_LENT.load(Ordering::SeqCst) {
+                        break;
+                    }
+                }
+                _ = self.terminate.recv() => break,
+                Some(()) = async { self.hangup.as_mut()?.recv().await } => break,
+            }
+        }
+        IS_ENDING.store(true, Ordering::Relaxed);
+
+        // A second ctrl-c does not wait.
+        _ = tokio::time::timeout(GRACE, self.interrupt.recv()).await;
+        cleanup::run_all();
+        terminal::restore();
+        std::process::exit(NOT_MET.into());
+    }
+}

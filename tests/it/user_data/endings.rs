@@ -1,0 +1,78 @@
+//! The app saves and ends when its terminal goes away or a signal asks it to, and not when ctrl-c is meant for a shell.
+
+use std::fs;
+use std::io::Read;
+use std::os::unix::fs::PermissionsExt;
+
+use portable_pty::{PtySize, native_pty_system};
+
+use super::{LESSON, folder_with, names, send_signal};
+use crate::app::{Terminal, command};
+
+#[test]
+fn when_the_terminal_goes_away_without_a_signal_the_app_ends() {
+    for (line, shown) in [
+        ("", "Scenarios"),
+        ("play flag.yaml", "Goals"),
+        ("play --plain flag.yaml", "flag"),
+        ("watch flag.yaml", "flag"),
+    ] {
+        let folder = folder_with(LESSON);
+        let pair = native_pty_system().openpty(PtySize::default()).unwrap();
+        let mut command = command(folder.path(), line);
+        // Only a controlling terminal sends SIGHUP.
+        command.set_controlling_tty(false);
+        let mut child = pair.slave.spawn_command(command).unwrap();
+        drop(pair.slave);
+
+        let mut output = pair.master.try_clone_reader().unwrap();
+        let mut screen = vt100::Parser::default();
+        while !screen.screen().contents().contains(shown) {
+            let mut buffer = [0; 4096];
+            let count = output.read(&mut buffer).unwrap();
+            assert!(count > 0, "{line}: {}", screen.screen().contents());
+            screen.process(&buffer[..count]);
+        }
+        drop((output, pair.master));
+
+        let status = child.wait().unwrap();
+        assert!(status.success(), "{line}: {status}");
+        if line.starts_with("play") {
+            assert_eq!(names(&folder.path().join("attempts")), ["flag-1.jsonl"]);
+            assert!(names(&folder.path().join("crashes")).is_empty());
+        }
+    }
+}
+
+#[test]
+fn sigterm_restores_the_terminal_and_removes_the_kubeconfig() {
+    let folder = folder_with(LESSON);
+    let runtime = folder.path().join("run");
+    let mut command = command(folder.path(), "play --serve flag.yaml");
+    command.env("XDG_RUNTIME_DIR", &runtime);
+    let mut terminal = Terminal::run(command);
+    terminal.sees("Goals");
+
+    let [own] = &names(&runtime)[..] else { panic!("one folder") };
+    assert_ne!(*own, format!("podlab-{}", terminal.process_id()));
+    assert_eq!(runtime.join(own).metadata().unwrap().permissions().mode() & 0o777, 0o700);
+
+    send_signal("TERM", terminal.process_id());
+    assert!(terminal.ends().is_restored());
+    assert!(names(&runtime).is_empty());
+}
+
+/// A shell without job control gets ctrl-c together with podlab, as every shell does on Windows.
+#[test]
+fn ctrl_c_in_the_users_shell_leaves_the_cluster_running() {
+    let folder = folder_with(LESSON);
+    let shell = folder.path().join("shell");
+    fs::write(&shell, "#!/bin/sh\ntrap 'echo stopped' INT; echo waiting; read a || read a").unwrap();
+    fs::set_permissions(&shell, fs::Permissions::from_mode(0o755)).unwrap();
+
+    let mut command = command(folder.path(), "play flag.yaml");
+    command.env("SHELL", &shell);
+    let mut terminal = Terminal::run(command);
+    terminal.sees("Goals").types("!").sees("waiting").types("\x03").sees("stopped").types("exit\r");
+    terminal.sees("Goals").types(";create configmap alive\r").sees("alive created");
+}

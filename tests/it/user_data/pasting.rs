@@ -1,0 +1,70 @@
+//! Pasted text arrives whole and as it was, however long it is and however the terminal sends it.
+
+use std::sync::Arc;
+
+use podlab::tui::App;
+use podlab::tui::event::{Event, KeyCode, KeyEvent, KeyModifiers};
+
+use super::LESSON;
+use crate::app::{assert_shows, at_home, press};
+
+const MANIFEST: &str = "metadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx\n";
+
+fn in_lesson(keys: &str) -> App {
+    let mut app = at_home();
+    app.open(Arc::new(podlab::scenario::load("flag.yaml", LESSON).unwrap())).unwrap();
+    press(&mut app, keys);
+    app
+}
+
+fn as_keys(text: &str) -> impl Iterator<Item = Event> {
+    let code = |letter| if letter == '\n' { KeyCode::Enter } else { KeyCode::Char(letter) };
+    text.chars().map(move |letter| Event::Key(KeyEvent::new(code(letter), KeyModifiers::NONE)))
+}
+
+/// In quadratic time this would take hours.
+#[test]
+fn a_megabyte_can_be_pasted_into_every_line_of_input() {
+    let text = format!("{}the-end", "x".repeat(1 << 20));
+    let mut app = in_lesson("");
+    for opening in [":", ": 'pods' enter /", "x", ";"] {
+        press(&mut app, opening);
+        app.on(Event::Paste(text.clone()));
+        let screen = press(&mut app, "backspace 'D'");
+        assert!(opening == "x" || screen.contains("xthe-enD"), "{opening}\n{screen}");
+        press(&mut app, "enter wait:50ms");
+    }
+}
+
+#[test]
+fn a_long_paste_that_arrives_as_keys_is_taken_whole() {
+    let text = format!("{}the-end", "word ".repeat(20_000));
+    for opening in [";", "; 'vi notes' enter"] {
+        let mut app = in_lesson(opening);
+        app.on_burst(as_keys(&text));
+        assert_shows(&mut app, "", "the-end");
+    }
+}
+
+#[test]
+fn yaml_that_arrives_as_keys_makes_no_staircase_and_typing_is_still_indented() {
+    let mut app = in_lesson("");
+    app.on_burst(as_keys(&format!(";vi new.yaml\n{MANIFEST}")));
+    assert_eq!(app.edited_text().unwrap(), format!("{MANIFEST}\n"));
+
+    app.on_burst(as_keys("status:\n"));
+    app.on_burst(as_keys("phase: x"));
+    assert_eq!(app.edited_text().unwrap(), format!("{MANIFEST}status:\n  phase: x\n"));
+}
+
+#[test]
+#[cfg(unix)]
+fn a_terminal_without_bracketed_paste_makes_no_staircase() {
+    let folder = super::folder_with(LESSON);
+    let mut terminal = crate::app::Terminal::start(folder.path(), "play flag.yaml");
+    terminal.sees("Goals").types(";vi new.yaml\r").sees("ctrl-s");
+    terminal.types(&MANIFEST.replace('\n', "\r")).sees("image: nginx").types("\x13cat new.yaml\r").sees("$ cat");
+
+    let attempt = super::read(folder.path().join("attempts/flag-1.jsonl"));
+    assert!(attempt.contains(&MANIFEST.replace('\n', "\\n")), "{attempt}");
+}
