@@ -37,10 +37,12 @@ export async function perform({ channel, path, secret, body }) {
   nextStart[channel] = performance.now() + CALL_INTERVAL_MILLIS;
   const reply = await post(path, secret, body);
   if (reply.status !== 200) nextStart[channel] = Math.max(nextStart[channel] + RETRY_MILLIS, performance.now() + RETRY_DELAY_MIN_MILLIS);
-  // The seat was removed, or it is one of last week's class.
+  // The seat was removed, or it is one of last week's class. One that the database has lost is taken back without a refusal.
   if (reply.status === 401 && path.endsWith("seat")) return new Promise(leave);
   return { type: "reply", channel, ...reply };
 }
+
+export const isTeacher = () => sessionStorage.getItem(TEACHER_KEY) !== null;
 
 export function forgetInputs() {
   if (load(SEAT_KEY)) store(SEAT_KEY, JSON.stringify({ ...JSON.parse(load(SEAT_KEY)), attempt: null }));

@@ -31,6 +31,8 @@ let crashes = { count: 0, at: 0 };
 let hasWarnedOfStorage = false;
 
 function notify(...lines) {
+  // start.js has named the cause of whatever fails now.
+  if (document.documentElement.classList.contains("failed")) return;
   $("#notice").hidden = false;
   $("#notice p").textContent = lines.filter(Boolean).join("\n");
 }
@@ -47,6 +49,14 @@ function keep(key, value) {
   notify(text("notStored"));
 }
 
+/** Once, when there is something to lose. All browsers on iOS are WebKit; an installed page keeps its storage. */
+function warnOfSafari() {
+  const isWebKit = navigator.vendor === "Apple Computer, Inc.";
+  if (!isWebKit || isClass || matchMedia("(display-mode: standalone)").matches || load("safari-warning")) return;
+  store("safari-warning", "shown");
+  notify(text("safariForgets"));
+}
+
 function onResponse(response) {
   const previous = state;
   state = response;
@@ -54,6 +64,7 @@ function onResponse(response) {
   if (response.language !== document.documentElement.lang) translatePage(response.language);
   if (response.error) notify(response.error);
   if (response.progress) keep("progress", response.progress);
+  if (response.progress && lesson !== null) warnOfSafari();
   showProgress(replayPercent);
   views[viewName]?.show(response);
   $("#export-attempt").disabled = $("#link").disabled = lesson === null;
@@ -131,14 +142,15 @@ async function enterClass(request) {
 }
 
 async function onCrash(kind, detail) {
-  // The open lesson is not to blame for a file that was dropped on it.
-  const isRepeated = !["openFile", "viewAttempt"].includes(opening) && Date.now() - crashes.at < CRASH_INTERVAL_MILLIS;
+  // The open lesson is not to blame for a file that was dropped on it, nor the teacher's app for a seat.
+  const isTeacher = isClass && classroom.isTeacher();
+  const isRepeated = !isTeacher && !["openFile", "viewAttempt"].includes(opening) && Date.now() - crashes.at < CRASH_INTERVAL_MILLIS;
   crashes = { count: isRepeated ? crashes.count + 1 : 0, at: Date.now() };
   const rewindSeconds = REWIND_SECONDS[crashes.count];
   const hasAttempt = recoverable !== null && load(attemptKey(recoverable)) !== null;
   const goesOn = hasAttempt && crashes.count < REWIND_SECONDS.length;
   const hasEverAnswered = "language" in state;
-  notify(text(kind), hasEverAnswered && goesOn && text(isRepeated ? "rewound" : "recovered"), detail);
+  notify(text(kind), hasEverAnswered && goesOn && text(isRepeated ? "rewound" : "recovered"), hasEverAnswered && isTeacher && text("seatFails"), detail);
   if (!hasEverAnswered || (isClass && crashes.count >= REWIND_SECONDS.length)) return showProgress(null);
   await startSimulation();
   // Without the saved inputs a seat gets what the server has, which may be a lesson that the teacher has sent anew.
@@ -238,3 +250,4 @@ Promise.all([isClass && classroom.enter(), startSimulation(), loadView(viewName)
   // A class has none, since the page must have the version of the server.
   .then(() => isClass || navigator.serviceWorker?.register("service-worker.js").catch(console.warn))
   .catch((error) => notify(text("notLoaded"), error.message));
+dispatchEvent(new Event("podlab-started"));

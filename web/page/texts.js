@@ -83,6 +83,16 @@ const TEXTS = {
     "瀏覽器無法再儲存資料。關閉分頁前請先匯出進度。",
     "浏览器无法再保存数据。关闭标签页前请先导出进度。",
   ],
+  safariForgets: [
+    "Safari deletes your progress after seven days without a visit. Export it from the menu, or add this page to the Home Screen or Dock and import it there.",
+    "七天沒有造訪，Safari 就會刪除你的進度。請從選單匯出，或將本頁加入主畫面或 Dock 後在那裡匯入。",
+    "七天没有访问，Safari 就会删除你的进度。请从菜单导出，或将本页添加到主屏幕或程序坞后在那里导入。",
+  ],
+  seatFails: [
+    "If you had opened a seat, its inputs are the cause. Mark it and send it a lesson; the class goes on.",
+    "如果你剛才開啟了某個座位，原因就是它的操作。請標記它並派發課程；課堂會繼續進行。",
+    "如果你刚才打开了某个座位，原因就是它的操作。请标记它并派发课程；课堂会继续进行。",
+  ],
   notLoaded: [
     "podlab could not be loaded. Check the connection and reload the page.",
     "無法載入 podlab。請檢查連線後重新整理頁面。",
@@ -125,6 +135,11 @@ export function translatePage(language = document.documentElement.lang) {
 
 /** Until the module is there, which knows the learner's choice. */
 export function browserLanguage() {
-  const { language, script } = new Intl.Locale(navigator.language.split("@")[0]).maximize();
-  return LANGUAGES.find((known) => known === `${language}-${script}`) ?? "en";
+  try {
+    const { language, script } = new Intl.Locale(navigator.language.split("@")[0]).maximize();
+    return LANGUAGES.find((known) => known === `${language}-${script}`) ?? "en";
+  } catch {
+    // A system without a locale says "C", which is no language tag.
+    return "en";
+  }
 }

@@ -1,6 +1,8 @@
 // The worker that downloads and runs the module, so that the page never waits for the simulation.
 
 import loadBrotli, { BrotliDecStream, BrotliStreamResultCode } from "./brotli.js";
+import isClass from "./class-mode.js";
+import { loadDownloads, storeDownloads } from "./download-store.js";
 import file from "./module-file.js";
 import { call } from "./module.js";
 
@@ -25,12 +27,31 @@ function decompression() {
   });
 }
 
-async function instantiate() {
-  const decoder = fetch("brotli.wasm").then((response) => response.arrayBuffer());
-  const [download] = await Promise.all([fetch(file.name), loadBrotli({ module_or_path: decoder })]);
-  if (!download.ok) throw new Error(`${file.name}: ${download.status} ${download.statusText}`);
-  const module = new Response(download.body.pipeThrough(decompression()), { headers: { "Content-Type": "application/wasm" } });
+/** @param {Response[]} responses the decoder and the packed module */
+async function unpack([decoder, packed]) {
+  await loadBrotli({ module_or_path: decoder.arrayBuffer() });
+  const module = new Response(packed.body.pipeThrough(decompression()), { headers: { "Content-Type": "application/wasm" } });
   return (await WebAssembly.instantiateStreaming(module)).instance;
+}
+
+async function download(name) {
+  const response = await fetch(name);
+  if (!response.ok) throw new Error(`${name}: ${response.status} ${response.statusText}`);
+  return response;
+}
+
+/** Outside a class the service worker keeps the files. */
+async function instantiate() {
+  const stored = isClass && (await loadDownloads(file.name));
+  // A damaged copy is replaced.
+  const fromStore = stored && (await unpack(stored.map((bytes) => new Response(bytes))).catch(console.warn));
+  if (fromStore) return fromStore;
+
+  const responses = await Promise.all(["brotli.wasm", file.name].map(download));
+  const copies = isClass && Promise.all(responses.map((response) => response.clone().arrayBuffer()));
+  const [instance, files] = await Promise.all([unpack(responses), copies]);
+  if (files) await storeDownloads(file.name, files);
+  return instance;
 }
 
 instantiate().then(

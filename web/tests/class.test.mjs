@@ -106,8 +106,12 @@ test("join, stuck, raised hand, looked into, broken for all, handed in, graded",
   ada.on("dialog", (dialog) => dialog.accept());
   await ada.goto("about:blank");
   await ada.context().setOffline(false);
+  // The browser's cache keeps nothing of a server with a self-signed certificate.
+  const downloads = [];
+  ada.context().on("request", (request) => downloads.push(request.url().split("/").pop()));
   await ada.goto(printed("Address"));
   await sees(ada, /Full but idle[^]*Need help/);
+  assert.ok(downloads.includes("module-file.js") && !downloads.some((name) => /\.(bin|wasm)$/.test(name)), downloads.join(" "));
   await ada.keyboard.type(`++++;${SOLUTION}\n`);
   await sees(ada, "Handed in");
 

@@ -54,7 +54,7 @@ export async function visit(options, play) {
   const pictures = process.env.PODLAB_PICTURES;
   const picture = (name) => pictures && page.screenshot({ path: path.join(pictures, `${name}.png`), caret: "initial" });
   try {
-    await play({ context, page, url, sees, press, drop, picture, stopServer });
+    await play({ context, page, problems, url, sees, press, drop, picture, stopServer });
     assert.deepEqual(problems, []);
   } catch (error) {
     console.error(problems, await page.locator("body").innerText().catch(String));

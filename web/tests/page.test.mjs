@@ -224,3 +224,26 @@ test("after a panic or a lack of memory the page says so and goes on from the in
     await page.keyboard.type(";get namespace survivor\n");
     await sees(/survivor\s+Active/);
   }));
+
+test("a start that fails says why, a system without a locale is English, and Safari's week is told", () =>
+  visit({ serviceWorkers: "block" }, async ({ page, problems, url, sees, press }) => {
+    await page.addInitScript(() => {
+      Object.defineProperties(navigator, { language: { value: "C" }, vendor: { value: "Apple Computer, Inc." } });
+      if (sessionStorage.getItem("old")) delete String.prototype.toWellFormed;
+    });
+    for (const fail of [(route) => route.abort(), (route) => route.fulfill({ contentType: "text/javascript", body: "export (" })]) {
+      await page.route("**/link.js", fail, { times: 1 });
+      await page.goto(url);
+      await sees("podlab could not start");
+    }
+    problems.length = 0;
+
+    await page.goto(url);
+    await sees("Scenarios");
+    await press("Enter");
+    await sees("Safari deletes your progress after seven days");
+
+    await page.evaluate(() => sessionStorage.setItem("old", "yes"));
+    await page.reload();
+    await sees("It needs Safari 17, Firefox 125 or Chrome 114");
+  }));
