@@ -1,4 +1,5 @@
-# A class on Kubernetes; docs/classroom.md has the steps. Replace the two hosts under example.com, and the lessons.
+# A class on Kubernetes; docs/classroom.md has the steps. Replace the two hosts under example.com, the class of the Ingress, and
+# the lessons.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -33,12 +34,15 @@ spec:
         - --behind-proxy
         - --url=https://class.example.com
         - --class=workshop
+        # Counted from the first start of this --class, not from the first lesson. The teacher can end it earlier.
+        - --duration=168h
         - --seats=3000
         - hello-pod
         - pending-cpu
         env:
         - name: PODLAB_DATABASE
           valueFrom: {secretKeyRef: {name: database, key: url}}
+        volumeMounts: [{name: database-ca, mountPath: /etc/database, readOnly: true}]
         ports: [{name: http, containerPort: 7636}]
         readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 5, timeoutSeconds: 3}
         livenessProbe: {httpGet: {path: /healthz, port: http}, timeoutSeconds: 5, failureThreshold: 6}
@@ -52,6 +56,10 @@ spec:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
           capabilities: {drop: [ALL]}
+      volumes:
+      # The authority of a database that has its own, for sslrootcert=/etc/database/ca.crt in the URL.
+      - name: database-ca
+        configMap: {name: database-ca, optional: true}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -71,6 +79,8 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: {name: classroom, namespace: podlab}
 spec:
+  # One of `kubectl get ingressclass`.
+  ingressClassName: traefik
   tls: [{hosts: [class.example.com], secretName: classroom-tls}]
   rules:
   - host: class.example.com
