@@ -77,12 +77,14 @@ mod resize;
 /// The legacy `kubectl rolling-update`.
 mod rolling_update;
 /// The simulated shell, compared with the host's real shells.
+#[cfg(unix)] // It starts them by links, and ends them by signals.
 mod shell;
 /// The shipped binary.
 mod shipped;
 /// Claims and disks in a whole cluster.
 mod storage;
 /// Restoring the terminal when the TUI exits.
+#[cfg(unix)] // It compares the settings of termios.
 mod terminal;
 /// Source conventions: crate dependencies, file sizes, module docs.
 mod tidy;

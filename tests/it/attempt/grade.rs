@@ -47,6 +47,8 @@ fn everybody_gets_a_row_and_nothing_that_a_file_claims_is_believed() {
     let outputs =
         ["class --lessons lesson.yaml", "class --lessons lesson.yaml -o csv", "class/ada -o json"].map(|words| {
             let (code, text) = podlab(folder.path(), &format!("grade {words}"));
+            // As Windows writes the path.
+            let text = text.replace("ada\\attempt", "ada/attempt");
             format!("$ podlab grade {words}\n{text}exit {code}\n")
         });
     insta::assert_snapshot!(outputs.join("\n"));

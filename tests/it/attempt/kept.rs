@@ -130,6 +130,7 @@ fn after_kill_9_at_most_a_second_is_lost() {
 }
 
 #[test]
+#[cfg(unix)] // `Terminal` needs perl and `kill`.
 #[ignore = "takes two minutes"]
 fn after_fifty_kills_too() {
     assert_survives_kills(50);
