@@ -10,8 +10,7 @@ use unicode_width::UnicodeWidthStr;
 
 use podlab_engine::SimDuration;
 use podlab_printers::tabwriter::Spacing;
-use podlab_scenario::{Language, Scenario, catalog};
-use podlab_session::attempt::{Attempt, scenario_hash};
+use podlab_scenario::{Language, Scenario};
 use podlab_session::grade::{GoalGrade, Grade, to_csv};
 
 use super::failure::Failure;
@@ -89,32 +88,9 @@ pub(super) struct Grader {
 }
 
 impl Grader {
-    /// An attempt brings its scenario, so the grade says if that is not the known one.
     pub(super) fn grade(&self, file: &str, text: &str) -> Result<Grade, String> {
-        let first_line = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
-        let Attempt { header, scenario, .. } = Attempt::parse(file, first_line)?;
-        let given = self.lessons.iter().find(|lesson| lesson.name() == scenario.name());
-        let differs = |known: &Scenario| scenario_hash(&known.text) != scenario_hash(&scenario.text);
-        let note = match given {
-            Some(given) => differs(given).then_some("played with another text of the lesson; graded by yours"),
-            None if catalog::FILES.iter().any(|(_, text)| **text == *scenario.text) => None,
-            None => match catalog::find(scenario.name()).map_err(|error| error.to_string())? {
-                Some(known) => {
-                    differs(&known).then_some("graded by its own copy of the lesson, which differs from this podlab's")
-                }
-                None => (!self.lessons.is_empty()).then_some("not one of your lessons; graded by its own copy"),
-            },
-        };
-        let lesson = given.map(|lesson| lesson.text.to_string());
-        let job = Job { file: file.to_owned(), text: text.to_owned(), lesson, language: self.language };
-        let mut grade = job.run(self.timeout).unwrap_or_else(|error| Grade {
-            person: header.class.unwrap_or_default().person,
-            lesson: scenario.name().to_owned(),
-            error: Some(error),
-            ..Grade::default()
-        });
-        grade.notes.extend(note.map(str::to_owned));
-        Ok(Grade { file: file.to_owned(), ..grade })
+        let lessons = self.lessons.iter().map(|lesson| (lesson.name().to_owned(), lesson.text.to_string())).collect();
+        Job { file: file.to_owned(), text: text.to_owned(), lessons, language: self.language }.run(self.timeout)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Grades one attempt in a process of its own. Somebody else's inputs may take any time and memory, or meet a bug.
+//! Grades one attempt in a process of its own. Somebody else's scenario and inputs may take any time and memory, or meet a bug.
 
 use std::io::{self, Write};
 use std::process::{Command, Stdio};
@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use podlab_scenario::{Language, load};
-use podlab_session::attempt::Attempt;
+use podlab_scenario::{Language, Scenario, catalog, load};
+use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_session::grade::Grade;
 
 use super::failure::Failure;
@@ -18,17 +18,20 @@ use super::failure::Failure;
 const MEMORY_BYTES_MAX: u64 = 2 << 30;
 /// The exit code of `timeout(1)`.
 const TIMED_OUT: i32 = 124;
+/// For reading the scenario in an attempt's first line.
+const HEADING_TIME_MAX: Duration = Duration::from_secs(10);
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Job {
     pub file: String,
     pub text: String,
-    /// The text of the scenario to grade by, instead of the attempt's own.
-    pub lesson: Option<String>,
+    /// The teacher's own lessons: names and texts.
+    pub lessons: Vec<(String, String)>,
     pub language: Language,
 }
 
 impl Job {
+    /// An error means that not even the attempt's first line can be used.
     pub(super) fn run(&self, timeout: Duration) -> Result<Grade, String> {
         let run = || {
             let mut command = Command::new(std::env::current_exe()?);
@@ -38,34 +41,87 @@ impl Job {
             child.wait_with_output()
         };
         let output = run().map_err(|error| format!("the replay could not be started: {error}"))?;
-        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| match output.status.code() {
-            Some(TIMED_OUT) => {
-                Err(format!("the replay took longer than {timeout:?}; `podlab grade --timeout` gives it more"))
-            }
-            _ => Err(format!("the replay needed more than 2 GB or met an error in podlab ({})", output.status)),
+
+        let mut answers = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Result<Grade, String>>();
+        let mut next = || {
+            answers.next().and_then(Result::ok).unwrap_or_else(|| match output.status.code() {
+                Some(TIMED_OUT) => {
+                    Err(format!("the replay took longer than {timeout:?}; `podlab grade --timeout` gives it more"))
+                }
+                _ => Err(format!("the replay needed more than 2 GB or met an error in podlab ({})", output.status)),
+            })
+        };
+        let heading = next()?;
+        Ok(match next() {
+            Ok(grade) => Grade { file: heading.file, notes: [grade.notes, heading.notes].concat(), ..grade },
+            Err(error) => Grade { error: Some(error), ..heading },
+        })
+    }
+
+    fn own_lesson(&self, scenario: &Scenario) -> Option<&str> {
+        self.lessons.iter().find(|(name, _)| name == scenario.name()).map(|(_, text)| text.as_str())
+    }
+
+    /// What the first line tells. An attempt brings its scenario, so the grade says if that is not the known one.
+    fn heading(&self) -> Result<Grade, String> {
+        let first_line = self.text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
+        let Attempt { header, scenario, .. } = Attempt::parse(&self.file, first_line)?;
+
+        let differs = |known: &str| scenario_hash(known) != scenario_hash(&scenario.text);
+        let note = match self.own_lesson(&scenario) {
+            Some(given) => differs(given).then_some("played with another text of the lesson; graded by yours"),
+            None if catalog::FILES.iter().any(|(_, text)| **text == *scenario.text) => None,
+            None => match catalog::find(scenario.name()).map_err(|error| error.to_string())? {
+                Some(known) => differs(&known.text)
+                    .then_some("graded by its own copy of the lesson, which differs from this podlab's"),
+                None => (!self.lessons.is_empty()).then_some("not one of your lessons; graded by its own copy"),
+            },
+        };
+
+        Ok(Grade {
+            file: self.file.clone(),
+            person: header.class.unwrap_or_default().person,
+            lesson: scenario.name().to_owned(),
+            notes: note.into_iter().map(str::to_owned).collect(),
+            ..Grade::default()
         })
     }
 
     fn grade(&self) -> Result<Grade, String> {
         let mut attempt = Attempt::parse(&self.file, &self.text)?;
-        if let Some(text) = &self.lesson {
+        if let Some(text) = self.own_lesson(&attempt.scenario) {
             attempt.scenario = Arc::new(load("lesson", text).map_err(|error| error.to_string())?);
         }
         Grade::of(attempt, self.language).map_err(|error| error.to_string())
     }
 }
 
+pub(crate) fn limit_memory() {
+    // macOS refuses the limit; there and on Windows the time bounds the memory.
+    #[cfg(unix)]
+    drop(rlimit::Resource::AS.set(MEMORY_BYTES_MAX, MEMORY_BYTES_MAX));
+}
+
 /// The hidden command `grade-one`. It limits itself, so that it also ends if its parent is killed.
 pub(super) fn grade_one(out: &mut dyn Write) -> Result<u8, Failure> {
     let (job, timeout): (Job, Duration) =
         serde_json::from_str(&io::read_to_string(io::stdin())?).map_err(Failure::input)?;
-    std::thread::Builder::new().spawn(move || {
-        std::thread::sleep(timeout);
-        std::process::exit(TIMED_OUT);
-    })?;
-    // macOS refuses the limit; there the time bounds the memory.
-    #[cfg(unix)]
-    drop(rlimit::Resource::AS.set(MEMORY_BYTES_MAX, MEMORY_BYTES_MAX));
-    write!(out, "{}", serde_json::json!(job.grade()))?;
+    limit_time(HEADING_TIME_MAX + timeout)?;
+    limit_memory();
+
+    // The heading is written first, so that a replay that ends this process still has a name.
+    writeln!(out, "{}", serde_json::json!(job.heading()))?;
+    out.flush()?;
+
+    limit_time(timeout)?;
+    writeln!(out, "{}", serde_json::json!(job.grade()))?;
     Ok(0)
+}
+
+fn limit_time(time: Duration) -> io::Result<()> {
+    let watchdog = std::thread::Builder::new().spawn(move || {
+        std::thread::sleep(time);
+        std::process::exit(TIMED_OUT);
+    });
+    watchdog.map(drop)
 }
