@@ -36,6 +36,9 @@ build() { # TARGET PROFILE [ARGUMENT-OF-MATURIN...]
   # No panic message names the home folder of whoever built the package.
   export RUSTFLAGS="${RUSTFLAGS:-} --remap-path-prefix=$HOME=~"
   site=${PODLAB_SITE:-$(node web/build.mjs "$work/site")}
+  # Some installers take only the program, so the site is in it. Python writes the path as Windows' programs need it.
+  PODLAB_BUILT_IN_SITE=$("$python" -c 'import os, sys; print(os.path.abspath(sys.argv[1]), end="")' "$site")
+  export PODLAB_BUILT_IN_SITE
   maturin build --profile "$profile" --target "$target" --out "$work/built" "$@"
   wheel unpack --dest "$work" "$work"/built/podlab-*.whl
   wheel=$(echo "$work"/podlab-*)
@@ -63,6 +66,8 @@ pack_wheel() { # FOLDER
   local data; data=$(echo "$wheel"/podlab-*.data)
   mkdir -p "$data/data"
   cp -R "$work/tree/share" "$data/data/"
+  # The program has the site already.
+  rm -r "$data/data/share/podlab"
   wheel pack --dest "$1" "$wheel"
 }
 

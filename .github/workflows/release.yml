@@ -37,7 +37,7 @@ jobs:
         with:
           name: site
           path: target/site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: target/site
 
@@ -52,6 +52,7 @@ jobs:
           - { system: macos-x86-64, runner: macos-15-intel, script: macos-windows }
           - { system: macos-arm64, runner: macos-15, script: macos-windows }
           - { system: windows-x86-64, runner: windows-2025, script: macos-windows }
+          - { system: windows-arm64, runner: windows-11-arm, script: macos-windows }
     name: ${{ matrix.system }}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
@@ -82,6 +83,8 @@ jobs:
         with:
           name: site
           path: target/site
+      - name: Give the page on PyPI its links
+        run: python packaging/set-repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$GITHUB_SHA"
       - name: Make the packages
         run: PODLAB_SITE=target/site packaging/${{ matrix.script }}
       - name: Play a lesson with each
@@ -89,6 +92,9 @@ jobs:
       - name: Play a lesson with the .deb that apt installs
         if: matrix.script == 'linux'
         run: sudo packaging/smoke-test --apt target/packages/podlab*.deb
+      - name: Pack the source, for systems without a wheel
+        if: matrix.system == 'linux-x86-64'
+        run: maturin sdist --out target/packages
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: packages-${{ matrix.system }}
@@ -123,7 +129,7 @@ jobs:
       pages: write
       id-token: write
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
 
   pypi:
     needs: github
@@ -137,4 +143,4 @@ jobs:
         with:
           pattern: packages-*
           merge-multiple: true
-      - run: pipx run uv==0.13.15 publish --trusted-publishing always podlab*.whl
+      - run: pipx run uv==0.13.15 publish --trusted-publishing always podlab*.whl "podlab-${GITHUB_REF_NAME#v}.tar.gz"

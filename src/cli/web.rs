@@ -14,12 +14,13 @@ use super::serve::reachable;
 
 /// Browsers keep progress by address, so the port is always the same if it can be.
 const DEFAULT_PORT: u16 = 7635;
-/// Where the site is, seen from the program's folder: in a package, and in cargo's target folder.
+/// Where the site is, seen from the program's folder: below a prefix such as /usr/local, and in cargo's target folder.
 const SITE_FOLDERS: [&str; 2] = ["../share/podlab/site", "../site"];
+/// Packages have the site in the program, since some installers copy nothing else. `build.rs` makes the list.
+const BUILT_IN_SITE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 
 pub fn web(args: &args::Web, out: &mut dyn Write) -> Result<u8, Failure> {
-    let folder = site_folder(args.site.clone())?;
-    let site = Site::read(&folder).with_context(|| folder.display().to_string())?;
+    let site = site(args.site.clone())?;
     let listener = listen(args.listen)?;
     let address = reachable(listener.local_addr()?);
     let url = format!("http://{address}/");
@@ -42,7 +43,17 @@ fn listen(address: Option<SocketAddr>) -> anyhow::Result<TcpListener> {
         .with_context(|| format!("cannot listen at {} (--listen takes another address)", addresses[0]))
 }
 
-pub(super) fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
+pub(super) fn site(given: Option<PathBuf>) -> anyhow::Result<Site> {
+    if given.is_none()
+        && let Some(site) = Site::of_files(BUILT_IN_SITE)
+    {
+        return Ok(site);
+    }
+    let folder = site_folder(given)?;
+    Site::read(&folder).with_context(|| folder.display().to_string())
+}
+
+fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
     let is_site = |folder: &PathBuf| folder.join("service-worker.js").is_file();
     if let Some(folder) = given {
         ensure!(
@@ -52,7 +63,7 @@ pub(super) fn site_folder(given: Option<PathBuf>) -> anyhow::Result<PathBuf> {
         );
         return Ok(folder);
     }
-    // pipx and uv link the program into another folder.
+    // The program may have been started through a link.
     let program = std::env::current_exe()?.canonicalize()?;
     SITE_FOLDERS.map(|folder| program.with_file_name(folder)).into_iter().find(is_site).context(
         "this podlab came without its browser version; install a package, or run `node web/build.mjs` in the source folder \

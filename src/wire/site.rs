@@ -26,6 +26,13 @@ impl Site {
         Ok(Self(files))
     }
 
+    /// Takes names and contents; `None` if there are none.
+    #[must_use]
+    pub fn of_files(files: &[(&str, &'static [u8])]) -> Option<Self> {
+        let by_path = files.iter().map(|(name, bytes)| (format!("/{name}"), Bytes::from_static(bytes)));
+        (!files.is_empty()).then(|| Self(by_path.collect()))
+    }
+
     /// Serves until the process ends.
     pub fn serve(self, listener: TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;

@@ -81,8 +81,8 @@ fn listen_address(text: &str) -> Result<SocketAddr, String> {
 
 pub fn classroom(args: &Classroom, language: Option<Language>, out: &mut dyn Write) -> Result<u8, Failure> {
     let lessons = programme(&args.lessons)?;
-    let site = match web::site_folder(args.site.clone()) {
-        Ok(folder) => Some(Site::read(&folder).with_context(|| folder.display().to_string())?),
+    let site = match web::site(args.site.clone()) {
+        Ok(site) => Some(site),
         Err(error) if args.site.is_some() => return Err(error.into()),
         Err(error) => writeln!(out, "Only `podlab join` will work: {error}\n").map(|()| None)?,
     };
