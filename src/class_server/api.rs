@@ -10,14 +10,18 @@ use axum::body::{Body, HttpBody, to_bytes};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use podlab_classroom::class::Class;
 use podlab_classroom::event::{Event, no_such_seat};
 use podlab_classroom::protocol::{
     JoinRequest, JoinResponse, PODLAB_VERSION, Refusal, Request, SeatAction, SeatId, TeacherAction, normalized,
 };
+use podlab_classroom::recovery::{Known, Mark, Repair, Stamp};
 use podlab_classroom::transcript::SPLICE_BYTES_MAX;
 
 use super::now;
 use super::rate_limit::RateLimit;
+use super::receipt;
+use super::replica::{Setback, unavailable};
 use super::secret::{SECRET_LENGTH, is_same, random_code};
 use super::server::Server;
 
@@ -32,6 +36,8 @@ const REQUEST_BYTES_MAX: usize = 3 * SPLICE_BYTES_MAX;
 const NAME_CHARACTERS_MAX: usize = 30;
 /// So many bytes, sent or received, count as one more request.
 const BYTES_PER_REQUEST: usize = 8 * 1024;
+/// A failover takes two: one finds the connection broken, the next finds the loss.
+const TRIES_MAX: usize = 4;
 
 pub(super) struct Limits {
     seat: RateLimit<SeatId>,
@@ -79,6 +85,29 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("all keys are strings or numbers")
 }
 
+#[derive(Serialize)]
+struct Stamped<V> {
+    #[serde(flatten)]
+    view: V,
+    stamp: Stamp,
+}
+
+/// Every request of the protocol may be handled twice, as clients send it again when no answer comes.
+async fn with_retries<T, F: Future<Output = Result<T, Setback>>>(handle: impl Fn() -> F) -> Result<T, Refusal> {
+    for _ in 0..TRIES_MAX {
+        match handle().await {
+            Ok(answer) => return Ok(answer),
+            Err(Setback::Refused(refusal)) => return Err(refusal),
+            Err(Setback::Again) => {}
+        }
+    }
+    Err(unavailable())
+}
+
+fn has_lost(class: &Class, known: &Known) -> bool {
+    known.mark.is_some_and(|mark| !class.has_passed(mark))
+}
+
 impl Server {
     pub(super) async fn join(&self, address: IpAddr, body: Body) -> Result<String, Refusal> {
         let request: JoinRequest = parse(&read_body(body, JOIN_BYTES_MAX).await?)?;
@@ -90,7 +119,7 @@ impl Server {
         }
         let code = normalized(&request.code);
         if code.len() == SECRET_LENGTH {
-            self.seat_of(&code).await?;
+            self.seat_of(&code).await?.ok_or_else(no_such_seat)?;
             return Ok(json(&JoinResponse { secret: code }));
         }
         let cost = usize::from(!is_same(&code, &self.settings.code));
@@ -107,53 +136,118 @@ impl Server {
         if request.nonce.len() < SECRET_LENGTH {
             return Err(Refusal::new(400, format!("`nonce` needs {SECRET_LENGTH} random characters.")));
         }
-        let (secret, nonce) = (random_code(SECRET_LENGTH), request.nonce.clone());
-        self.replica.commit(Event::Joined { name, secret, nonce, seats_max: self.options.seats_max }).await?;
+        with_retries(|| self.add_seat(&name, &request.nonce)).await
+    }
+
+    async fn add_seat(&self, name: &str, nonce: &str) -> Result<String, Setback> {
+        let secret = random_code(SECRET_LENGTH);
+        let seats_max = self.options.seats_max;
+        let mark = self.replica.class().mark();
+        self.replica
+            .commit(Event::Joined { name: name.to_owned(), secret, nonce: nonce.to_owned(), seats_max }, mark)
+            .await?;
+
         let class = self.replica.class();
-        let seat = class.seats.values().rfind(|seat| seat.nonce == request.nonce).ok_or_else(no_such_seat)?;
+        let seat = class.seats.values().rfind(|seat| seat.nonce == nonce).ok_or(Setback::Again)?;
         Ok(json(&JoinResponse { secret: seat.secret.clone() }))
     }
 
     /// The seat may have joined at another server a moment ago.
-    async fn seat_of(&self, secret: &str) -> Result<SeatId, Refusal> {
+    async fn seat_of(&self, secret: &str) -> Result<Option<SeatId>, Refusal> {
         if let Some(seat) = self.replica.class().seat_of(secret) {
-            return Ok(seat);
+            return Ok(Some(seat));
         }
         self.replica.catch_up().await?;
-        self.replica.class().seat_of(secret).ok_or_else(no_such_seat)
+        Ok(self.replica.class().seat_of(secret))
+    }
+
+    /// Returns whether the class has lost what the client has seen, and the state in which that is so. The client may also have
+    /// heard from a server that is ahead of this one.
+    async fn compare(&self, known: &Known) -> Result<(bool, Mark), Refusal> {
+        if has_lost(&self.replica.class(), known) {
+            self.replica.catch_up().await?;
+        }
+        let class = self.replica.class();
+        Ok((has_lost(&class, known), class.mark()))
+    }
+
+    fn charge(&self, seat: SeatId, cost: usize) -> Result<(), Refusal> {
+        match self.limits.seat.charge(seat, cost) {
+            true => Ok(()),
+            false => Err(Refusal::new(429, "This seat sends too much. Wait ten seconds.")),
+        }
     }
 
     pub(super) async fn seat(self: &Arc<Self>, secret: &str, body: Body) -> Result<String, Refusal> {
-        let seat = self.seat_of(secret).await?;
-        let charge = |cost: usize| match self.limits.seat.charge(seat, cost) {
-            true => Ok(()),
-            false => Err(Refusal::new(429, "This seat sends too much. Wait ten seconds.")),
+        let Some(seat) = self.seat_of(secret).await? else {
+            if self.replica.class().has_removed(secret) {
+                return Err(no_such_seat());
+            }
+            // Only a receipt brings back a seat whose join was lost.
+            let bytes = read_body(body, REQUEST_BYTES_MAX).await.map_err(|_| no_such_seat())?;
+            let known: Known = parse(&bytes).map_err(|_| no_such_seat())?;
+            receipt::verified(&self.settings, secret, &known).ok_or_else(no_such_seat)?;
+            return with_retries(|| self.answer_seat(secret, &bytes)).await;
         };
-        if let Err(refusal) = charge(1) {
+        if let Err(refusal) = self.charge(seat, 1) {
             discard_body(body).await;
             return Err(refusal);
         }
         let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
-        charge(bytes.len() / BYTES_PER_REQUEST)?;
-        let mut request: Request<SeatAction> = parse(&bytes)?;
-        drop(bytes);
-        let (client, since) = (request.client, request.since);
-        match request.action.take() {
-            Some(action) => self.replica.commit(Event::Seat(seat, client, action)).await?,
-            None => {
-                let seen_at = self.replica.class().seats.get(&seat).map_or(0, |seat| seat.seen_at);
-                if now() >= seen_at + POLL_TIME.as_secs() {
-                    self.replica.commit(Event::Seen(seat)).await?;
-                }
-                self.replica.wait(POLL_TIME, move |class| class.seat_version(seat, client) > since).await;
-            }
+        self.charge(seat, bytes.len() / BYTES_PER_REQUEST)?;
+        with_retries(|| self.answer_seat(secret, &bytes)).await
+    }
+
+    async fn answer_seat(self: &Arc<Self>, secret: &str, bytes: &[u8]) -> Result<String, Setback> {
+        let mut request: Request<SeatAction> = parse(bytes)?;
+        let known: Known = parse(bytes)?;
+        let (is_lost, mark) = self.compare(&known).await?;
+        let receipt = is_lost.then(|| receipt::verified(&self.settings, secret, &known)).flatten();
+        if let Some(receipt) = receipt {
+            self.replica.repair(Repair::Seat { secret: secret.to_owned(), receipt: receipt.clone() }).await?;
         }
-        charge(0)?;
-        let view = self.replica.class().seat_view(seat, &request, now()).ok_or_else(no_such_seat)?;
-        self.check_claims(view.attempt.id);
-        let answer = json(&view);
+
+        let (seat, mark) = {
+            let class = self.replica.class_after(mark)?;
+            (class.seat_of(secret).ok_or_else(no_such_seat)?, class.mark())
+        };
+        if !is_lost {
+            self.act_or_wait(seat, mark, &mut request).await?;
+        }
+        self.charge(seat, 0)?;
+
+        let stamped = {
+            let class = self.replica.class_after(mark)?;
+            if let Some(have) = request.have.as_mut().filter(|_| is_lost) {
+                have.id = receipt.and_then(|receipt| class.attempt_of(seat, receipt)).unwrap_or(have.id);
+                have.position.bytes = 0;
+            }
+            let view = class.seat_view(seat, &request, now()).ok_or_else(no_such_seat)?;
+            let mut stamp = class.stamp(request.client, &known);
+            stamp.receipt =
+                class.receipt(view.attempt.id).map(|receipt| receipt::signed(&self.settings, secret, receipt));
+            Stamped { view, stamp }
+        };
+        self.check_claims(stamped.view.attempt.id);
+        let answer = json(&stamped);
         self.limits.seat.charge(seat, answer.len() / BYTES_PER_REQUEST);
         Ok(answer)
+    }
+
+    async fn act_or_wait(&self, seat: SeatId, mark: Mark, request: &mut Request<SeatAction>) -> Result<(), Setback> {
+        let Request { client, since, .. } = *request;
+        if let Some(action) = request.action.take() {
+            return self.replica.commit(Event::Seat(seat, client, action), mark).await;
+        }
+
+        let seen_at = self.replica.class().seats.get(&seat).map_or(0, |seat| seat.seen_at);
+        if now() >= seen_at + POLL_TIME.as_secs() {
+            self.replica.commit(Event::Seen(seat), mark).await?;
+        }
+        self.replica
+            .wait(POLL_TIME, move |class| class.seat_version(seat, client) > since || !class.has_passed(mark))
+            .await;
+        Ok(())
     }
 
     pub(super) fn check_teacher(&self, secret: &str) -> Result<(), Refusal> {
@@ -163,13 +257,37 @@ impl Server {
 
     pub(super) async fn teacher(&self, secret: &str, body: Body) -> Result<String, Refusal> {
         self.check_teacher(secret)?;
-        let mut request: Request<TeacherAction> = parse(&read_body(body, REQUEST_BYTES_MAX).await?)?;
-        let since = request.since;
+        let bytes = read_body(body, REQUEST_BYTES_MAX).await?;
+        with_retries(|| self.answer_teacher(&bytes)).await
+    }
+
+    async fn answer_teacher(&self, bytes: &[u8]) -> Result<String, Setback> {
+        let mut request: Request<TeacherAction> = parse(bytes)?;
+        let known: Known = parse(bytes)?;
+        let (is_lost, mark) = self.compare(&known).await?;
+
+        let Request { client, since, .. } = request;
         match request.action.take() {
-            Some(action) => self.replica.commit(Event::Teacher(request.client, action)).await?,
-            None => self.replica.wait(TEACHER_POLL_TIME, move |class| class.version > since).await,
+            // The numbers in the action may be those of other seats now.
+            _ if is_lost => {
+                request.since = 0;
+                request.have = None;
+                if let Some(sent) = known.sent_lesson {
+                    self.replica.repair(Repair::Lesson { teacher: client, sent }).await?;
+                }
+            }
+            Some(action) => self.replica.commit(Event::Teacher(client, action), mark).await?,
+            None => {
+                self.replica
+                    .wait(TEACHER_POLL_TIME, move |class| class.version > since || !class.has_passed(mark))
+                    .await
+            }
         }
-        let view = self.replica.class().teacher_view(&request, now());
-        Ok(json(&view))
+
+        let stamped = {
+            let class = self.replica.class_after(mark)?;
+            Stamped { view: class.teacher_view(&request, now()), stamp: class.stamp(client, &known) }
+        };
+        Ok(json(&stamped))
     }
 }

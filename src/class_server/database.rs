@@ -9,15 +9,17 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use tokio::sync::Notify;
 use tokio::task::block_in_place;
+use tokio_postgres::error::SqlState;
 use tokio_postgres::types::{ToSql, Type};
-use tokio_postgres_rustls::MakeRustlsConnect;
 
-use super::tls::{self, Trust};
+use super::postgres::{self, Address};
 
 const SCHEMA: &str = "CREATE TABLE IF NOT EXISTS podlab_classes (class TEXT NOT NULL, number BIGINT NOT NULL, \
                       body TEXT NOT NULL, delete_at BIGINT NOT NULL, PRIMARY KEY (class, number))";
 /// For a lock of SQLite, and for an answer of PostgreSQL.
 const TIMEOUT: Duration = Duration::from_secs(20);
+/// Long enough for the writer of a batch or a snapshot, and too short for anything but ASCII.
+const HEAD_CHARACTERS: usize = 72;
 
 pub enum Location {
     File(PathBuf),
@@ -36,6 +38,38 @@ impl Location {
     }
 }
 
+/// A [`Location`] with what its configuration of PostgreSQL has no place for: whom to trust.
+pub struct Target(Kind);
+
+enum Kind {
+    File(PathBuf),
+    Postgres(Box<Address>),
+}
+
+impl Target {
+    /// Takes a file, or an address of PostgreSQL in either form of libpq. `variable` reads the environment.
+    ///
+    /// # Errors
+    /// As [`Location::parse`].
+    pub fn parse(text: &str, variable: impl Fn(&str) -> Option<String>) -> Result<Self> {
+        match postgres::parameters(text).context("--database")? {
+            Some(parameters) => {
+                Ok(Self(Kind::Postgres(Box::new(Address::new(parameters, variable).context("--database")?))))
+            }
+            None => Location::parse(text).map(Self::from),
+        }
+    }
+}
+
+impl From<Location> for Target {
+    fn from(location: Location) -> Self {
+        Self(match location {
+            Location::File(path) => Kind::File(path),
+            Location::Postgres(config) => Kind::Postgres(Box::new(Address::from(*config))),
+        })
+    }
+}
+
 enum Backend {
     Sqlite(rusqlite::Connection),
     Postgres(tokio_postgres::Client),
@@ -51,16 +85,36 @@ use Parameter::{Number, Text};
 /// A row's number and body.
 pub(super) type Row = (i64, String);
 
+/// Tells a row from one with its number in another history of the class, since a body begins with its writer.
+#[derive(Default)]
+pub(super) struct RowHead {
+    pub number: i64,
+    start: String,
+}
+
+impl RowHead {
+    pub(super) fn of(number: i64, body: &str) -> Self {
+        Self { number, start: body.chars().take(HEAD_CHARACTERS).collect() }
+    }
+}
+
+/// The condition that the class `$1` has the row with the number `$2` and the start `$3`.
+fn has_row() -> String {
+    format!(
+        "EXISTS (SELECT 1 FROM podlab_classes WHERE class = $1 AND number = $2 AND substr(body, 1, {HEAD_CHARACTERS}) = $3)"
+    )
+}
+
 pub(super) struct Database(Backend);
 
 impl Database {
     /// `changed` is notified when a server has appended a row.
-    pub(super) async fn connect(location: &Location, changed: Arc<Notify>) -> Result<Self> {
-        match location {
-            Location::File(path) => block_in_place(|| open_sqlite(path)).with_context(|| path.display().to_string()),
-            Location::Postgres(config) => {
-                let connected = tokio::time::timeout(TIMEOUT, connect_postgres(config, changed)).await;
-                connected.context("PostgreSQL does not answer")?.context("PostgreSQL")
+    pub(super) async fn connect(target: &Target, changed: Arc<Notify>) -> Result<Self> {
+        match &target.0 {
+            Kind::File(path) => block_in_place(|| open_sqlite(path)).with_context(|| path.display().to_string()),
+            Kind::Postgres(address) => {
+                let connected = tokio::time::timeout(TIMEOUT, connect_postgres(address, changed)).await;
+                connected.with_context(|| format!("{address} does not answer"))?.with_context(|| address.to_string())
             }
         }
         .map(Self)
@@ -73,31 +127,54 @@ impl Database {
         self.query(sql, &[Text(class), Text(body), Number(delete_at.try_into()?)]).await.map(drop)
     }
 
-    /// Appends a row and returns its number; `None` if another server was faster, or the class is gone. A row gets its number from
-    /// the committed one before it, so a reader never sees a gap.
-    pub(super) async fn append(&mut self, class: &str, body: &str) -> Result<Option<i64>> {
+    /// Appends a row and returns its number; `None` if another server was faster, or the log no longer has the row `read`. A row
+    /// gets its number from the committed one before it, so a reader never sees a gap.
+    pub(super) async fn append(&mut self, class: &str, read: &RowHead, body: &str) -> Result<Option<i64>> {
         let notify =
             if matches!(self.0, Backend::Postgres(_)) { ", pg_notify('podlab_classes', '')::text" } else { "" };
         let sql = format!(
-            "INSERT INTO podlab_classes SELECT class, number + 1, $2, delete_at FROM podlab_classes WHERE class = $1 \
-             ORDER BY number DESC LIMIT 1 ON CONFLICT DO NOTHING RETURNING number, class{notify}"
+            "INSERT INTO podlab_classes SELECT class, number + 1, $4, delete_at FROM podlab_classes \
+             WHERE class = $1 AND {} ORDER BY number DESC LIMIT 1 ON CONFLICT DO NOTHING RETURNING number, class{notify}",
+            has_row()
         );
-        Ok(self.query(&sql, &[Text(class), Text(body)]).await?.pop().map(|(number, _)| number))
+        let rows = self.query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(body)]).await?;
+        Ok(rows.first().map(|(number, _)| *number))
     }
 
-    pub(super) async fn rows_after(&mut self, class: &str, number: i64) -> Result<Vec<Row>> {
-        let sql = "SELECT number, body FROM podlab_classes WHERE class = $1 AND number > $2 ORDER BY number";
-        self.query(sql, &[Text(class), Number(number)]).await
+    pub(super) async fn rows(&mut self, class: &str) -> Result<Vec<Row>> {
+        self.query("SELECT number, body FROM podlab_classes WHERE class = $1 ORDER BY number", &[Text(class)]).await
     }
 
-    /// Puts the state after a row in the place of that row and of all before it. Their numbers stay taken for a while, since an
-    /// `append` that is under way may still try one.
-    pub(super) async fn compact(&mut self, class: &str, number: i64, snapshot: &str) -> Result<()> {
-        let sql = "UPDATE podlab_classes SET body = $3 WHERE class = $1 AND number = $2";
-        self.query(sql, &[Text(class), Number(number), Text(snapshot)]).await?;
-        let parameters = [Text(class), Number(number)];
-        self.query("DELETE FROM podlab_classes WHERE class = $1 AND number < $2 - 1000", &parameters).await?;
-        self.query("UPDATE podlab_classes SET body = '' WHERE class = $1 AND number < $2", &parameters).await.map(drop)
+    /// `None` if the log no longer has the row `read`: it was compacted, or the database has fallen back to an older copy.
+    pub(super) async fn rows_after(&mut self, class: &str, read: &RowHead) -> Result<Option<Vec<Row>>> {
+        let sql = format!(
+            "SELECT number, CASE WHEN number = $2 THEN '' ELSE body END FROM podlab_classes \
+             WHERE class = $1 AND number >= $2 AND {} ORDER BY number",
+            has_row()
+        );
+        let mut rows = self.query(&sql, &[Text(class), Number(read.number), Text(&read.start)]).await?.into_iter();
+        Ok(rows.next().map(|_| rows.collect()))
+    }
+
+    /// Puts the state after the row `read` in the place of that row and of all before it; `None` if the log no longer has it. The
+    /// numbers stay taken for a while, since an `append` that is under way may still try one.
+    pub(super) async fn compact(&mut self, class: &str, read: &RowHead, snapshot: &str) -> Result<Option<RowHead>> {
+        let has_row = has_row();
+        let sql = format!(
+            "UPDATE podlab_classes SET body = $4 WHERE class = $1 AND number = $2 AND {has_row} RETURNING number, class"
+        );
+        if self.query(&sql, &[Text(class), Number(read.number), Text(&read.start), Text(snapshot)]).await?.is_empty() {
+            return Ok(None);
+        }
+
+        let written = RowHead::of(read.number, snapshot);
+        for sql in [
+            format!("DELETE FROM podlab_classes WHERE class = $1 AND number < $2 - 1000 AND {has_row}"),
+            format!("UPDATE podlab_classes SET body = '' WHERE class = $1 AND number < $2 AND {has_row}"),
+        ] {
+            self.query(&sql, &[Text(class), Number(written.number), Text(&written.start)]).await?;
+        }
+        Ok(Some(written))
     }
 
     /// Deletes every class whose time is over, whichever server began it.
@@ -153,18 +230,28 @@ fn open_sqlite(path: &std::path::Path) -> Result<Backend> {
     Ok(Backend::Sqlite(connection))
 }
 
-async fn connect_postgres(config: &tokio_postgres::Config, changed: Arc<Notify>) -> Result<Backend> {
-    // As in libpq, the default mode encrypts if it can and checks no certificate.
-    let is_required = config.get_ssl_mode() == tokio_postgres::config::SslMode::Require;
-    let trust = if is_required { Trust::System } else { Trust::Anybody };
-    let (client, mut connection) = config.connect(MakeRustlsConnect::new(tls::client_config(trust)?)).await?;
+async fn connect_postgres(address: &Address, changed: Arc<Notify>) -> Result<Backend> {
+    let (client, mut connection) = address.config.connect(address.tls()?).await?;
     tokio::spawn(async move {
         while let Some(Ok(_)) = poll_fn(|context| connection.poll_message(context)).await {
             changed.notify_one();
         }
     });
-    // Without the lock, servers that start together would collide in the catalogue.
-    let lock = "SELECT pg_advisory_xact_lock(hashtext('podlab_classes'))";
-    client.batch_execute(&format!("{lock}; {SCHEMA}; LISTEN podlab_classes")).await?;
+
+    // `IF NOT EXISTS` asks for the right to create tables even if the table exists.
+    let found = client.query_typed("SELECT 1 WHERE to_regclass('podlab_classes') IS NOT NULL", &[]).await?;
+    if found.is_empty() {
+        // Without the lock, servers that start together would collide in the catalogue.
+        let lock = "SELECT pg_advisory_xact_lock(hashtext('podlab_classes'))";
+        match client.batch_execute(&format!("{lock}; {SCHEMA}")).await {
+            Err(error) if error.code() == Some(&SqlState::INSUFFICIENT_PRIVILEGE) => {
+                let grant = "GRANT SELECT, INSERT, UPDATE, DELETE ON podlab_classes TO ROLE";
+                return Err(error)
+                    .context(format!("the role may not create its table; have an owner run `{SCHEMA}; {grant}`"));
+            }
+            created => created?,
+        }
+    }
+    client.batch_execute("LISTEN podlab_classes").await?;
     Ok(Backend::Postgres(client))
 }

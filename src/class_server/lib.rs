@@ -4,15 +4,18 @@
 //! number of servers can stand behind a balancer, and any of them may be killed.
 //!
 //! **Invariants.** Nothing is acknowledged before it is committed. A seat's inputs are never simulated in this process: the
-//! [`Grader`](results::Grader) does that in one of its own.
+//! [`Grader`](results::Grader) does that in one of its own. An event is appended only to a log that still has the state
+//! for which it was made; see [`podlab_classroom::recovery`].
 //!
-//! Reading order: [`database`], [`replica`], [`server`], `api`, `rate_limit`, [`results`], [`pages`], [`tls`], [`secret`], [`client`].
+//! Reading order: [`database`], `postgres`, [`replica`], [`server`], `api`, `receipt`, `rate_limit`, [`results`], [`pages`], [`tls`], [`secret`], [`client`].
 
 mod api;
 pub mod client;
 pub mod database;
 pub mod pages;
+mod postgres;
 mod rate_limit;
+mod receipt;
 pub mod replica;
 pub mod results;
 pub mod secret;

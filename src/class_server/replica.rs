@@ -10,9 +10,12 @@ use tokio::time::{sleep, timeout};
 
 use podlab_classroom::class::Class;
 use podlab_classroom::event::Event;
+use podlab_classroom::handout::ClassLesson;
 use podlab_classroom::protocol::{Order, Refusal, TeacherAction};
+use podlab_classroom::recovery::{Mark, Repair, WriterId};
 
-use super::database::{Database, Location};
+use super::database::{Database, Row, RowHead, Target};
+use super::secret::random_number;
 use super::{lock, now};
 
 /// The first line of every row; `docs/classroom.md` describes the format.
@@ -28,14 +31,46 @@ const APPEND_TRIES_MAX: usize = 100;
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-enum Record<C> {
+enum Record<C, B> {
     Snapshot(C),
-    Batch { at: u64, events: Vec<Event> },
+    Batch(B),
 }
 
-type Outcome = Result<(), Refusal>;
-/// Without an event, it only waits until the log has been read.
-type Submission = (Option<Event>, oneshot::Sender<Outcome>);
+#[derive(Default, Serialize, Deserialize)]
+struct Batch {
+    /// It stands first, for [`RowHead`].
+    #[serde(default)]
+    writer: Option<WriterId>,
+    at: u64,
+    /// They come before the events.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    repairs: Vec<Repair>,
+    events: Vec<Event>,
+}
+
+/// Why a submission has no result.
+pub(super) enum Setback {
+    Refused(Refusal),
+    /// What it was made for is gone, or it is not known what became of it. The request has to be handled from its start.
+    Again,
+}
+
+impl From<Refusal> for Setback {
+    fn from(refusal: Refusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+enum Work {
+    /// With the state in which its numbers of seats were looked up.
+    Event(Event, Mark),
+    Repair(Repair),
+    /// Only waits until the log has been read.
+    Read,
+}
+
+type Outcome = Result<(), Setback>;
+type Submission = (Work, oneshot::Sender<Outcome>);
 type Waiter = (Box<dyn Fn(&Class) -> bool + Send>, oneshot::Sender<()>);
 
 pub struct Replica {
@@ -48,22 +83,57 @@ pub struct Replica {
 pub struct LogWriter {
     replica: Arc<Replica>,
     submissions: mpsc::Receiver<Submission>,
-    location: Location,
+    target: Target,
     name: String,
+    id: WriterId,
     /// `None` after an error.
     database: Option<Database>,
     changed: Arc<Notify>,
-    last_row: i64,
+    last_row: RowHead,
     snapshot_bytes: usize,
     event_bytes: usize,
+    /// What has to be written after a loss, before anything else.
+    mending: Option<Batch>,
+    has_unreported_loss: bool,
 }
 
-fn encode(record: &Record<&Class>) -> String {
+/// The database has a class of this name, but with other secrets.
+#[derive(Debug)]
+struct Replaced;
+
+impl std::fmt::Display for Replaced {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("the database now has another class of this name; the same command goes on with that one")
+    }
+}
+
+impl std::error::Error for Replaced {}
+
+fn encode(record: &Record<&Class, &Batch>) -> String {
     FORMAT.to_owned() + &serde_json::to_string(record).expect("all keys are strings or numbers")
 }
 
-fn unavailable() -> Refusal {
+fn decode((number, body): &Row) -> Result<Record<Box<Class>, Batch>> {
+    let Some(json) = body.strip_prefix(FORMAT) else { bail!("the class was written by a newer podlab") };
+    serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))
+}
+
+pub(super) fn unavailable() -> Refusal {
     Refusal::new(503, "The server cannot reach its database.")
+}
+
+impl Batch {
+    /// Returns the outcomes of the repairs, then those of the events.
+    fn apply(self, class: &mut Class) -> Vec<Result<(), Refusal>> {
+        let mut outcomes: Vec<_> = self.repairs.into_iter().map(|repair| class.repair(self.at, repair)).collect();
+        outcomes.extend(self.events.into_iter().map(|event| class.apply(self.at, event)));
+        class.end_batch(self.writer);
+        outcomes
+    }
+}
+
+fn lessons_added(lessons: &[Arc<ClassLesson>], class: &Class) -> Vec<Event> {
+    lessons.iter().filter(|lesson| !class.has_lesson(lesson)).cloned().map(Event::LessonAdded).collect()
 }
 
 impl Replica {
@@ -71,28 +141,36 @@ impl Replica {
     ///
     /// # Errors
     /// When the database cannot be used.
-    pub async fn open(location: Location, name: &str, new: Class) -> Result<(Arc<Self>, LogWriter)> {
+    pub async fn open(location: impl Into<Target>, name: &str, new: Class) -> Result<(Arc<Self>, LogWriter)> {
+        let target = location.into();
         let changed = Arc::new(Notify::new());
-        let mut database = Database::connect(&location, Arc::clone(&changed)).await?;
+        let mut database = Database::connect(&target, Arc::clone(&changed)).await?;
         database.delete_expired(now()).await?;
         database.create(name, &encode(&Record::Snapshot(&new)), new.settings.delete_at).await?;
-        let mut lessons = new.lessons.clone();
+        let rows = database.rows(name).await?;
+
+        let lessons = new.lessons.clone();
         let (sender, submissions) = mpsc::channel(BATCH_EVENTS_MAX);
         let replica = Arc::new(Self { class: Mutex::new(new), waiters: Mutex::default(), submissions: sender });
         let mut writer = LogWriter {
             replica: Arc::clone(&replica),
             submissions,
-            location,
+            target,
             name: name.to_owned(),
+            id: random_number(),
             database: Some(database),
             changed,
-            last_row: 0,
+            last_row: RowHead::default(),
             snapshot_bytes: 0,
             event_bytes: 0,
+            mending: None,
+            has_unreported_loss: false,
         };
-        writer.exchange(Vec::new()).await?;
-        lessons.retain(|lesson| !replica.class().has_lesson(lesson));
-        writer.exchange(lessons.into_iter().map(Event::LessonAdded).collect()).await?;
+        let stored = writer.load(&rows)?;
+        let events = lessons_added(&lessons, &stored);
+        *replica.class() = stored;
+
+        writer.exchange(Batch { events, ..Batch::default() }).await?;
         Ok((replica, writer))
     }
 
@@ -100,19 +178,32 @@ impl Replica {
         lock(&self.class)
     }
 
-    /// Returns once the event is committed and applied.
-    pub(super) async fn commit(&self, event: Event) -> Outcome {
-        self.submit(Some(event)).await
+    /// The class, unless it has lost the state in which a request began: a seat's number may be somebody else's then.
+    pub(super) fn class_after(&self, mark: Mark) -> Result<MutexGuard<'_, Class>, Setback> {
+        Some(self.class()).filter(|class| class.has_passed(mark)).ok_or(Setback::Again)
+    }
+
+    /// Returns once the event is committed and applied. It is committed only to a history that has the state `mark`.
+    pub(super) async fn commit(&self, event: Event, mark: Mark) -> Outcome {
+        self.submit(Work::Event(event, mark)).await
+    }
+
+    pub(super) async fn repair(&self, repair: Repair) -> Outcome {
+        self.submit(Work::Repair(repair)).await
     }
 
     /// Returns once everything that other servers have acknowledged is applied.
-    pub(super) async fn catch_up(&self) -> Outcome {
-        self.submit(None).await
+    pub(super) async fn catch_up(&self) -> Result<(), Refusal> {
+        let outcome = match self.submit(Work::Read).await {
+            Err(Setback::Again) => self.submit(Work::Read).await,
+            outcome => outcome,
+        };
+        outcome.map_err(|_| unavailable())
     }
 
-    async fn submit(&self, event: Option<Event>) -> Outcome {
+    async fn submit(&self, work: Work) -> Outcome {
         let (sender, receiver) = oneshot::channel();
-        self.submissions.send((event, sender)).await.map_err(|_| unavailable())?;
+        self.submissions.send((work, sender)).await.map_err(|_| unavailable())?;
         receiver.await.map_err(|_| unavailable())?
     }
 
@@ -130,92 +221,226 @@ impl Replica {
 }
 
 impl LogWriter {
-    /// Runs until the time of the class is over, and then deletes it. `report` is told when the database fails.
+    /// Runs until the time of the class is over, and then deletes it. `report` is told when the database fails or loses rows.
     ///
     /// # Errors
-    /// When the class cannot be deleted.
+    /// When the class cannot be deleted, or another has taken its place.
     pub async fn run(mut self, mut report: impl FnMut(&anyhow::Error)) -> Result<()> {
         let delete_at = self.replica.class().settings.delete_at;
         while now() < delete_at {
-            let mut batch = Vec::new();
+            let mut submissions = Vec::new();
             tokio::select! {
-                _ = self.submissions.recv_many(&mut batch, BATCH_EVENTS_MAX) => {}
+                _ = self.submissions.recv_many(&mut submissions, BATCH_EVENTS_MAX) => {}
                 _ = timeout(READ_INTERVAL, self.changed.notified()) => {}
             }
+
             let was_connected = self.database.is_some();
-            if let Err(error) = self.handle(batch).await {
-                if was_connected {
-                    report(&error);
-                }
-                sleep(READ_INTERVAL).await;
+            match self.handle(submissions).await {
+                Ok(()) => {}
+                Err(error) if error.is::<Replaced>() => return Err(error),
+                Err(error) if was_connected => report(&error),
+                Err(_) => sleep(READ_INTERVAL).await,
+            }
+            if std::mem::take(&mut self.has_unreported_loss) {
+                report(&anyhow::anyhow!("it has fallen back to an older copy, with which the class goes on"));
             }
             sleep(BATCH_INTERVAL).await;
         }
         self.take_database().await?.delete_expired(now()).await
     }
 
-    /// A sender that is dropped without an outcome tells its request to try again.
-    async fn handle(&mut self, mut batch: Vec<Submission>) -> Result<()> {
-        let readers: Vec<Submission> = batch.extract_if(.., |(event, _)| event.is_none()).collect();
-        let events: Vec<Event> = batch.iter_mut().filter_map(|(event, _)| event.take()).collect();
+    /// A sender that is dropped without an outcome tells its client that the database cannot be reached.
+    async fn handle(&mut self, submissions: Vec<Submission>) -> Result<()> {
+        let mut batch = Batch::default();
+        let mut of_repairs = Vec::new();
+        let mut of_events = Vec::new();
+        let mut readers = Vec::new();
+        for (work, sender) in submissions {
+            match work {
+                Work::Event(_, mark) if !self.replica.class().has_passed(mark) => {
+                    drop(sender.send(Err(Setback::Again)))
+                }
+                Work::Event(event, _) => {
+                    batch.events.push(event);
+                    of_events.push(sender);
+                }
+                Work::Repair(repair) => {
+                    batch.repairs.push(repair);
+                    of_repairs.push(sender);
+                }
+                Work::Read => readers.push(sender),
+            }
+        }
+        let writers = of_repairs.into_iter().chain(of_events);
+
         // The log must forget a removed seat too.
         let is_removal =
             |event: &Event| matches!(event, Event::Teacher(_, TeacherAction::Order { order: Order::Remove, .. }));
-        let has_removal = events.iter().any(is_removal);
-        let outcomes = self.exchange(events).await?;
-        let answers = batch.into_iter().zip(outcomes).chain(readers.into_iter().map(|reader| (reader, Ok(()))));
-        answers.for_each(|((_, sender), outcome)| drop(sender.send(outcome)));
+        let has_removal = batch.events.iter().any(is_removal);
+
+        let was_connected = self.database.is_some();
+        let mut outcomes = match self.exchange(batch).await {
+            Ok(outcomes) => outcomes.into_iter(),
+            Err(error) => {
+                // After a failover a new connection works at once.
+                for sender in writers.chain(readers).filter(|_| was_connected) {
+                    drop(sender.send(Err(Setback::Again)));
+                }
+                return Err(error);
+            }
+        };
+        for sender in writers {
+            drop(sender.send(outcomes.next().map_or(Err(Setback::Again), |outcome| Ok(outcome?))));
+        }
+        for sender in readers {
+            drop(sender.send(Ok(())));
+        }
+
         if has_removal || self.event_bytes > self.snapshot_bytes.max(COMPACTION_BYTES_MIN) {
-            let snapshot = encode(&Record::Snapshot(&self.replica.class()));
-            let mut database = self.take_database().await?;
-            database.compact(&self.name, self.last_row, &snapshot).await?;
-            (self.database, self.snapshot_bytes, self.event_bytes) = (Some(database), snapshot.len(), 0);
+            self.compact().await?;
         }
         Ok(())
     }
 
-    async fn take_database(&mut self) -> Result<Database> {
-        match self.database.take() {
-            Some(database) => Ok(database),
-            None => Database::connect(&self.location, Arc::clone(&self.changed)).await,
+    async fn compact(&mut self) -> Result<()> {
+        let snapshot = encode(&Record::Snapshot(&self.replica.class()));
+        let mut database = self.take_database().await?;
+        if let Some(written) = database.compact(&self.name, &self.last_row, &snapshot).await? {
+            self.last_row = written;
+            self.snapshot_bytes = snapshot.len();
+            self.event_bytes = 0;
         }
+        self.database = Some(database);
+        Ok(())
     }
 
-    /// Appends the events and applies everything new. Returns their outcomes, or none if a snapshot has replaced them meanwhile.
-    async fn exchange(&mut self, events: Vec<Event>) -> Result<Vec<Outcome>> {
+    async fn take_database(&mut self) -> Result<Database> {
+        if let Some(database) = self.database.take() {
+            return Ok(database);
+        }
+        // The last append may have been committed, read by others, and lost, without this server ever seeing it.
+        self.id = random_number();
+        Database::connect(&self.target, Arc::clone(&self.changed)).await
+    }
+
+    /// Appends the batch and applies everything new. Returns its outcomes, or none if it is not known that the log has it.
+    async fn exchange(&mut self, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
         let mut database = self.take_database().await?;
-        let mut own_row = None;
-        if !events.is_empty() {
-            let body = encode(&Record::Batch { at: now(), events });
-            for _ in 0..APPEND_TRIES_MAX {
-                own_row = database.append(&self.name, &body).await?;
-                if own_row.is_some() {
-                    break;
-                }
-            }
-            ensure!(own_row.is_some(), "the class is no longer in the database");
+        let outcomes = self.append_and_read(&mut database, batch).await?;
+        while let Some(mending) = self.mending.take() {
+            self.append_and_read(&mut database, mending).await?;
         }
-        let rows = database.rows_after(&self.name, self.last_row).await?;
-        let (mut class, mut own_outcomes) = (self.replica.class(), Vec::new());
-        for (number, body) in rows.into_iter().filter(|(_, body)| !body.is_empty()) {
-            let Some(json) = body.strip_prefix(FORMAT) else { bail!("the class was written by a newer podlab") };
-            match serde_json::from_str(json).with_context(|| format!("row {number} of the class is damaged"))? {
-                Record::Snapshot(state) => (*class, self.snapshot_bytes, self.event_bytes) = (state, body.len(), 0),
-                // A compaction that is under way has emptied the rows before; its snapshot follows.
-                Record::Batch { .. } if number != self.last_row + 1 => continue,
-                Record::Batch { at, events } => {
-                    let outcomes = events.into_iter().map(|event| class.apply(at, event)).collect();
-                    self.event_bytes += body.len();
-                    if own_row == Some(number) {
-                        own_outcomes = outcomes;
-                    }
-                }
-            }
-            self.last_row = number;
-        }
-        // Dropping a sender wakes its receiver.
-        lock(&self.replica.waiters).retain(|(until, sender)| !sender.is_closed() && !until(&class));
         self.database = Some(database);
+
+        // Dropping a sender wakes its receiver.
+        let class = self.replica.class();
+        lock(&self.replica.waiters).retain(|(until, sender)| !sender.is_closed() && !until(&class));
+        Ok(outcomes)
+    }
+
+    async fn append_and_read(&mut self, database: &mut Database, batch: Batch) -> Result<Vec<Result<(), Refusal>>> {
+        if batch.events.is_empty() && batch.repairs.is_empty() {
+            return self.read(database, None).await;
+        }
+
+        let mark = self.replica.class().mark();
+        let batch = Batch { writer: Some(self.id), at: now(), ..batch };
+        let body = encode(&Record::Batch(&batch));
+        for _ in 0..APPEND_TRIES_MAX {
+            let own_row = database.append(&self.name, &self.last_row, &body).await?;
+            let outcomes = self.read(database, own_row.map(|number| (number, &*body))).await?;
+            if own_row.is_some() && outcomes.is_empty() {
+                // A snapshot has replaced the row, or it is lost already.
+                self.id = random_number();
+            }
+            if own_row.is_some() || self.mending.is_some() || !self.replica.class().has_passed(mark) {
+                return Ok(outcomes);
+            }
+        }
+        bail!("other servers were faster to write, {APPEND_TRIES_MAX} times in a row")
+    }
+
+    /// Applies everything new. Returns the outcomes of the row with this number and body.
+    async fn read(&mut self, database: &mut Database, own: Option<(i64, &str)>) -> Result<Vec<Result<(), Refusal>>> {
+        let Some(rows) = database.rows_after(&self.name, &self.last_row).await? else {
+            return self.reload(database).await.map(|()| Vec::new());
+        };
+
+        let replica = Arc::clone(&self.replica);
+        let mut class = replica.class();
+        let mut own_outcomes = Vec::new();
+        for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
+            let outcomes = self.apply(&mut class, row)?;
+            if own == Some((row.0, row.1.as_str())) {
+                own_outcomes = outcomes;
+            }
+        }
         Ok(own_outcomes)
+    }
+
+    fn apply(&mut self, class: &mut Class, row: &Row) -> Result<Vec<Result<(), Refusal>>> {
+        let (number, body) = row;
+        let outcomes = match decode(row)? {
+            Record::Snapshot(state) => {
+                *class = *state;
+                self.snapshot_bytes = body.len();
+                self.event_bytes = 0;
+                Vec::new()
+            }
+            // A compaction that is under way has emptied the rows before; its snapshot follows.
+            Record::Batch(_) if *number != self.last_row.number + 1 => return Ok(Vec::new()),
+            Record::Batch(batch) => {
+                self.event_bytes += body.len();
+                batch.apply(class)
+            }
+        };
+        self.last_row = RowHead::of(*number, body);
+        Ok(outcomes)
+    }
+
+    /// The class of a whole log.
+    fn load(&mut self, rows: &[Row]) -> Result<Class> {
+        let mut class = None;
+        for row in rows.iter().filter(|(_, body)| !body.is_empty()) {
+            if let Some(class) = &mut class {
+                self.apply(class, row)?;
+            } else if let Record::Snapshot(state) = decode(row)? {
+                class = Some(*state);
+                self.last_row = RowHead::of(row.0, &row.1);
+                self.snapshot_bytes = row.1.len();
+                self.event_bytes = 0;
+            }
+        }
+        class.context("the class is no longer in the database")
+    }
+
+    /// Reads the whole log, since the last row that was read is no longer in it.
+    async fn reload(&mut self, database: &mut Database) -> Result<()> {
+        let mut rows = database.rows(&self.name).await?;
+        if rows.is_empty() {
+            // The copy is older than the class.
+            let blank = {
+                let class = self.replica.class();
+                Class::new(class.settings.clone(), class.lessons.clone(), class.ends_at)
+            };
+            ensure!(now() < blank.settings.delete_at, "the class is no longer in the database");
+            database.create(&self.name, &encode(&Record::Snapshot(&blank)), blank.settings.delete_at).await?;
+            rows = database.rows(&self.name).await?;
+        }
+
+        // Rows that were read up to a damaged one are not in the server's copy.
+        let stored = self.load(&rows).inspect_err(|_| self.last_row = RowHead::default())?;
+        let mut class = self.replica.class();
+        ensure!(stored.settings.teacher_secret == class.settings.teacher_secret, Replaced);
+
+        // Otherwise another server has only compacted the log.
+        if !stored.has_passed(class.mark()) {
+            let events = lessons_added(&class.lessons, &stored);
+            self.mending = Some(Batch { repairs: vec![class.skip()], events, ..Batch::default() });
+            self.id = random_number();
+            self.has_unreported_loss = true;
+        }
+        *class = stored;
+        Ok(())
     }
 }

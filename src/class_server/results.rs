@@ -8,6 +8,7 @@ use tokio::sync::Semaphore;
 
 use podlab_classroom::event::Event;
 use podlab_classroom::protocol::{AttemptId, SeatId, Status};
+use podlab_classroom::recovery::Mark;
 use podlab_classroom::transcript::Position;
 use podlab_scenario::Language;
 use podlab_session::grade::Grade;
@@ -23,11 +24,23 @@ const REPLAYS_MAX: usize = 2;
 
 pub(super) struct Replays {
     permits: Semaphore,
-    /// With the revision that was graded.
-    grades: Mutex<BTreeMap<AttemptId, (u64, Grade)>>,
+    grades: Mutex<BTreeMap<AttemptId, Graded>>,
     busy_seats: Mutex<BTreeSet<SeatId>>,
     /// A claim that a replay did not confirm is tried again only when more has changed than the time.
-    checked: Mutex<BTreeMap<AttemptId, (Position, Status)>>,
+    checked: Mutex<BTreeMap<AttemptId, Claim>>,
+}
+
+/// After a loss in the database, the same number and revision may be another seat's; hence the marks.
+struct Graded {
+    mark: Mark,
+    revision: u64,
+    grade: Grade,
+}
+
+struct Claim {
+    mark: Mark,
+    position: Position,
+    status: Status,
 }
 
 impl Default for Replays {
@@ -59,16 +72,20 @@ impl Server {
     /// `None` if the seat was removed.
     async fn grade(&self, id: AttemptId) -> Option<Grade> {
         let _permit = self.replays.permits.acquire().await.expect("it is never closed");
-        let (revision, text) = {
+        let (mark, revision, text) = {
             let class = self.replica.class();
-            (class.attempt(id)?.transcript.revision, class.attempt_text(id)?)
+            let revision = class.attempt(id)?.transcript.revision;
+            if let Some(graded) = lock(&self.replays.grades).get(&id)
+                && graded.revision == revision
+                && class.has_passed(graded.mark)
+            {
+                return Some(graded.grade.clone());
+            }
+            (class.mark(), revision, class.attempt_text(id)?)
         };
-        if let Some((_, grade)) = lock(&self.replays.grades).get(&id).filter(|(graded, _)| *graded == revision) {
-            return Some(grade.clone());
-        }
         let (grader, language) = (self.options.grader, self.options.language);
         let grade = tokio::task::spawn_blocking(move || grader(&file_name(id), &text, language)).await.ok()?;
-        lock(&self.replays.grades).insert(id, (revision, grade.clone()));
+        lock(&self.replays.grades).insert(id, Graded { mark, revision, grade: grade.clone() });
         Some(grade)
     }
 
@@ -79,7 +96,7 @@ impl Server {
         let server = Arc::clone(self);
         tokio::spawn(async move {
             while let Some(claim) = server.unchecked_claim(id)
-                && server.disclose_earned(id).await.is_some()
+                && server.disclose_earned(id, claim.mark).await.is_some()
             {
                 lock(&server.replays.checked).insert(id, claim);
             }
@@ -87,14 +104,18 @@ impl Server {
         });
     }
 
-    fn unchecked_claim(&self, id: AttemptId) -> Option<(Position, Status)> {
+    fn unchecked_claim(&self, id: AttemptId) -> Option<Claim> {
         let class = self.replica.class();
         let attempt = class.attempt(id).filter(|attempt| attempt.awaits_replay())?;
-        let claim = (attempt.transcript.position(), attempt.status.clone());
-        (lock(&self.replays.checked).get(&id) != Some(&claim)).then_some(claim)
+        let claim =
+            Claim { mark: class.mark(), position: attempt.transcript.position(), status: attempt.status.clone() };
+        let is_checked = lock(&self.replays.checked).get(&id).is_some_and(|checked| {
+            checked.position == claim.position && checked.status == claim.status && class.has_passed(checked.mark)
+        });
+        (!is_checked).then_some(claim)
     }
 
-    async fn disclose_earned(&self, id: AttemptId) -> Option<()> {
+    async fn disclose_earned(&self, id: AttemptId, mark: Mark) -> Option<()> {
         let grade = self.grade(id).await?;
         let mistakes = {
             let class = self.replica.class();
@@ -102,6 +123,6 @@ impl Server {
             let caught = grade.goals.iter().flat_map(|goal| &goal.wrong_answers);
             caught.filter_map(|name| wrong.iter().position(|wrong| wrong.name == *name)).collect()
         };
-        self.replica.commit(Event::Replayed { id, is_finished: grade.finished, mistakes }).await.ok()
+        self.replica.commit(Event::Replayed { id, is_finished: grade.finished, mistakes }, mark).await.ok()
     }
 }

@@ -11,6 +11,7 @@ use podlab_session::attempt::{Attempt, Recorder, Replay};
 use super::handout::Disclosed;
 use super::protocol::{AttemptCursor, AttemptId, AttemptView, ClientId, Instruction, Status, Upload};
 use super::transcript::{Position, Transcript};
+use super::trial::{StartTrialProcess, Trial, Verdict};
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -30,6 +31,10 @@ pub struct AttemptCopy {
     phase: Phase,
     #[serde(skip)]
     has_new_texts: bool,
+    #[serde(skip)]
+    trial: Option<Trial>,
+    #[serde(skip)]
+    has_dropped_input: bool,
 }
 
 #[derive(Default)]
@@ -82,6 +87,8 @@ impl AttemptCopy {
                     status: view.status.clone(),
                     phase: Phase::Unopened,
                     has_new_texts: false,
+                    trial: None,
+                    has_dropped_input: false,
                 };
                 slot.insert(copy).merge(view, own);
             }
@@ -105,6 +112,37 @@ impl AttemptCopy {
         if is_foreign {
             (self.local, self.status) = (self.remote.clone(), view.status);
         }
+    }
+
+    /// Takes a whole view of this attempt in another history of the class as what the server has. What is true here stays.
+    pub(super) fn rebase(&mut self, view: &AttemptView) {
+        self.id = view.id;
+        self.remote = view.delta.rest.clone();
+
+        // New instructions take the places of lost ones.
+        let kept = self.instructions.iter().zip(&view.instructions).take_while(|(old, new)| old == new).count();
+        self.status.instructions_done = self.status.instructions_done.min(kept);
+    }
+
+    /// Drops what is true here for what another client has written.
+    pub(super) fn give_way(&mut self, view: &AttemptView) {
+        self.local = self.remote.clone();
+        self.status = view.status.clone();
+        self.phase = Phase::Unopened;
+    }
+
+    pub(super) fn require_trial(&mut self, start: StartTrialProcess) {
+        self.trial.get_or_insert_with(|| Trial::new(start));
+    }
+
+    #[must_use]
+    pub fn is_damaged(&self) -> bool {
+        matches!(self.phase, Phase::Damaged)
+    }
+
+    /// Says once that the last input was taken back, because it ends podlab.
+    pub fn take_dropped_input(&mut self) -> bool {
+        std::mem::take(&mut self.has_dropped_input)
     }
 
     pub(super) fn cursor(&self) -> AttemptCursor {
@@ -180,6 +218,28 @@ impl AttemptCopy {
 
     fn try_update(&mut self) -> Result<Option<Update>, String> {
         let read = |text: &str| load("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string());
+        let verdict = match (&mut self.trial, &self.phase) {
+            (Some(trial), Phase::Unopened | Phase::Following(_)) => {
+                trial.check(&self.scenario, self.seed, &self.local, self.is_writer)?
+            }
+            _ => Verdict::Passed,
+        };
+        let may_play = self.is_writer && matches!(verdict, Verdict::Passed);
+        let transcript = match verdict {
+            Verdict::Passed => &self.local,
+            Verdict::Partly(passed) => passed,
+            Verdict::Pending => {
+                self.phase = Phase::Unopened;
+                return Ok(Some(Update::Loading(0)));
+            }
+            Verdict::WithoutLastInput(shorter) => {
+                self.local = shorter;
+                self.has_dropped_input = true;
+                self.phase = Phase::Unopened;
+                return Ok(Some(Update::Loading(0)));
+            }
+        };
+
         let has_new_texts = std::mem::take(&mut self.has_new_texts);
         let follower = match &mut self.phase {
             Phase::Playing(_) if has_new_texts => return Ok(Some(Update::Texts(read(&self.scenario)?))),
@@ -187,9 +247,9 @@ impl AttemptCopy {
             Phase::Unopened => {
                 let replay =
                     Attempt::new(read(&self.scenario)?, self.seed).replay().map_err(|error| error.to_string())?;
-                let position = Position { generation: self.local.generation, bytes: 0 };
+                let position = Position { generation: transcript.generation, bytes: 0 };
                 let mut follower = Follower { replay, position, revision: None, is_shown: false };
-                follower.feed(&self.local)?;
+                follower.feed(transcript)?;
                 self.phase = Phase::Following(Box::new(follower));
                 return Ok(Some(Update::Loading(0)));
             }
@@ -199,7 +259,7 @@ impl AttemptCopy {
             follower.replay.set_texts(read(&self.scenario)?);
             follower.is_shown = false;
         }
-        if follower.position.generation != self.local.generation || follower.feed(&self.local).is_err() {
+        if follower.position.generation != transcript.generation || follower.feed(transcript).is_err() {
             // The writer has rewound.
             self.phase = Phase::Unopened;
             return Ok(Some(Update::Loading(0)));
@@ -209,11 +269,14 @@ impl AttemptCopy {
         }
         let was_shown = std::mem::replace(&mut follower.is_shown, true);
         let session = || Box::new(follower.replay.session().clone());
-        if !self.is_writer {
+        if !may_play {
             return Ok((!was_shown).then(|| Update::Show(session())));
         }
         let update = Update::Play(session());
         self.phase = Phase::Playing(Recorder::default());
+        if let Some(trial) = &mut self.trial {
+            trial.stop();
+        }
         Ok(Some(update))
     }
 }
@@ -222,7 +285,8 @@ impl Follower {
     fn feed(&mut self, transcript: &Transcript) -> Result<(), String> {
         if self.revision.replace(transcript.revision) != Some(transcript.revision) {
             let inputs = transcript.complete_inputs();
-            self.replay.extend(&format!("{}{}", &inputs[self.position.bytes..], transcript.clock))?;
+            let new_inputs = inputs.get(self.position.bytes..).ok_or("the attempt was rewound")?;
+            self.replay.extend(&format!("{new_inputs}{}", transcript.clock))?;
             (self.position.bytes, self.is_shown) = (inputs.len(), false);
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! The state of a class in the server.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -9,6 +9,7 @@ use podlab_session::attempt::{ClassRecord, Header};
 
 use super::handout::{ClassLesson, Disclosed};
 use super::protocol::{AttemptId, ClientId, Instruction, SeatId, SharedScreen, Status};
+use super::recovery::{WriterId, Writers};
 use super::transcript::Transcript;
 
 /// What is fixed when a class begins.
@@ -33,6 +34,11 @@ pub struct Settings {
 pub struct Class {
     /// Counts the events.
     pub version: u64,
+    /// Of the last batch. It stands early, so that the start of a stored snapshot tells it from any other.
+    #[serde(default)]
+    pub(super) writer: Option<WriterId>,
+    #[serde(default)]
+    pub(super) writers: Writers,
     pub settings: Settings,
     pub ends_at: u64,
     pub lessons: Vec<Arc<ClassLesson>>,
@@ -47,6 +53,9 @@ pub struct Class {
     pub(super) seats_by_secret: BTreeMap<String, SeatId>,
     /// With the version of the removal.
     pub(super) removed: Vec<(SeatId, u64)>,
+    /// Their hashes, so that no receipt brings a removed seat back.
+    #[serde(default)]
+    pub(super) removed_secrets: BTreeSet<String>,
     pub(super) teachers: BTreeMap<ClientId, Teacher>,
 }
 
@@ -90,6 +99,11 @@ pub struct SeatAttempt {
     pub(super) author: Option<ClientId>,
     pub(super) instructions: Vec<Instruction>,
     pub(super) progress_at: u64,
+    #[serde(default)]
+    pub(super) written_at: u64,
+    /// The number that the attempt had before the database lost it.
+    #[serde(default)]
+    pub(super) restores: Option<usize>,
 }
 
 impl Class {
@@ -99,6 +113,8 @@ impl Class {
         assert!(!lessons.is_empty(), "a class has a lesson");
         Self {
             version: 1,
+            writer: None,
+            writers: Writers::new(),
             settings,
             ends_at,
             lessons,
@@ -110,6 +126,7 @@ impl Class {
             seats: BTreeMap::new(),
             seats_by_secret: BTreeMap::new(),
             removed: Vec::new(),
+            removed_secrets: BTreeSet::new(),
             teachers: BTreeMap::new(),
         }
     }
@@ -117,6 +134,11 @@ impl Class {
     #[must_use]
     pub fn seat_of(&self, secret: &str) -> Option<SeatId> {
         self.seats_by_secret.get(secret).copied()
+    }
+
+    /// How many have been given out.
+    pub(super) fn seat_numbers(&self) -> usize {
+        self.seats.len() + self.removed.len()
     }
 
     #[must_use]

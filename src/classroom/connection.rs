@@ -3,6 +3,8 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::recovery::{Known, Stamp};
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Channel {
@@ -46,8 +48,11 @@ pub(super) struct Connection {
     transport: Box<dyn Transport>,
     path: &'static str,
     pub secret: String,
+    pub known: Known,
     /// By channel.
     is_busy: [bool; 2],
+    /// By channel: whether the request under way was made before the client heard of a loss.
+    is_outdated: [bool; 2],
     failures: u32,
     refusal: Option<(Channel, String)>,
     /// Whether the server does not know the secret. Nothing is sent any more.
@@ -55,10 +60,29 @@ pub(super) struct Connection {
 }
 
 pub(super) enum Outcome<V> {
-    View(V),
+    /// Without a stamp from a server that makes none.
+    View(V, Option<Stamp>),
+    /// The class has lost something that the client has seen. The view is whole, and the action was not done.
+    FellBack(V, Stamp),
+    /// The action was done, but the client has a view that this one does not follow. The answers of the two channels may overtake
+    /// each other.
+    Overtaken,
     /// Sending it again would not help.
     Refused,
     Failed,
+}
+
+#[derive(Serialize)]
+struct WithKnown<'r, R> {
+    #[serde(flatten)]
+    request: &'r R,
+    #[serde(flatten)]
+    known: &'r Known,
+}
+
+#[derive(Deserialize)]
+struct Stamped {
+    stamp: Stamp,
 }
 
 /// Both channels fail once when a replica of the server ends. That is not worth a message.
@@ -66,7 +90,17 @@ const QUIET_FAILURES_MAX: u32 = 2;
 
 impl Connection {
     pub(super) fn new(transport: Box<dyn Transport>, path: &'static str, secret: String) -> Self {
-        Self { transport, path, secret, is_busy: [false; 2], failures: 0, refusal: None, is_rejected: false }
+        Self {
+            transport,
+            path,
+            secret,
+            known: Known::default(),
+            is_busy: [false; 2],
+            is_outdated: [false; 2],
+            failures: 0,
+            refusal: None,
+            is_rejected: false,
+        }
     }
 
     pub(super) fn is_free(&self, channel: Channel) -> bool {
@@ -75,17 +109,22 @@ impl Connection {
 
     pub(super) fn send(&mut self, channel: Channel, request: &impl Serialize) {
         self.is_busy[channel as usize] = true;
-        let body = serde_json::to_string(request).expect("all keys are strings or numbers");
+        let body =
+            serde_json::to_string(&WithKnown { request, known: &self.known }).expect("all keys are strings or numbers");
         self.transport.send(Call { channel, path: self.path, secret: self.secret.clone(), body });
     }
 
     pub(super) fn receive<V: DeserializeOwned>(&mut self) -> Option<(Channel, Outcome<V>)> {
         let Reply { channel, status, body } = self.transport.receive()?;
         self.is_busy[channel as usize] = false;
+        if std::mem::take(&mut self.is_outdated[channel as usize]) {
+            return Some((channel, Outcome::Failed));
+        }
+
         let outcome = match (status, serde_json::from_str(&body)) {
             (200, Ok(view)) => {
                 self.refusal.take_if(|(refused, _)| *refused == channel);
-                Outcome::View(view)
+                self.judge(view, serde_json::from_str(&body).ok().map(|Stamped { stamp }| stamp))
             }
             (400 | 401 | 410 | 413, _) => {
                 self.is_rejected |= status == 401;
@@ -97,6 +136,20 @@ impl Connection {
         };
         self.failures = if matches!(outcome, Outcome::Failed) { self.failures.saturating_add(1) } else { 0 };
         Some((channel, outcome))
+    }
+
+    fn judge<V>(&mut self, view: V, stamp: Option<Stamp>) -> Outcome<V> {
+        let Some(stamp) = stamp else { return Outcome::View(view, None) };
+        if !stamp.has_fallen_back && self.known.mark.is_some_and(|mark| !stamp.follows(mark)) {
+            return Outcome::Overtaken;
+        }
+
+        self.known.mark = Some(stamp.mark);
+        if stamp.has_fallen_back {
+            self.is_outdated = self.is_busy;
+            return Outcome::FellBack(view, stamp);
+        }
+        Outcome::View(view, Some(stamp))
     }
 
     /// After a failure a poll asks for the whole view, which comes at once and shows that the server is back.

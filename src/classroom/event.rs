@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use podlab_session::attempt::scenario_hash;
+
 use super::class::{Class, Seat};
 use super::handout::ClassLesson;
 use super::protocol::{AttemptId, ClientId, Order, Refusal, SeatAction, SeatId, TeacherAction, Upload};
@@ -40,6 +42,10 @@ pub fn no_such_seat() -> Refusal {
     Refusal::new(401, "This seat does not exist in the class. Join again with the class's code.")
 }
 
+fn no_such_attempt() -> Refusal {
+    Refusal::new(400, "There is no such attempt.")
+}
+
 impl Class {
     /// # Errors
     /// Why the event has no effect.
@@ -57,7 +63,8 @@ impl Class {
             }
             Event::Teacher(client, action) => self.teacher_action(now, client, action)?,
             Event::Replayed { id, is_finished, mistakes } => {
-                let disclosed = &mut self.notified_seat(id.seat)?.attempts[id.number].disclosed;
+                let attempts = &mut self.notified_seat(id.seat)?.attempts;
+                let disclosed = &mut attempts.get_mut(id.number).ok_or_else(no_such_attempt)?.disclosed;
                 disclosed.debrief |= is_finished;
                 disclosed.mistakes.extend(mistakes);
             }
@@ -86,13 +93,13 @@ impl Class {
     }
 
     /// For a change that the seat's writer has to hear of.
-    fn notified_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
+    pub(super) fn notified_seat(&mut self, id: SeatId) -> Result<&mut Seat, Refusal> {
         let seat = self.changed_seat(id)?;
         seat.writer_version = seat.version;
         Ok(seat)
     }
 
-    fn join(&mut self, mut seat: Seat, seats_max: usize) -> Result<(), Refusal> {
+    fn join(&mut self, seat: Seat, seats_max: usize) -> Result<(), Refusal> {
         if self.seats.values().any(|other| other.nonce == seat.nonce) {
             return Ok(());
         }
@@ -102,15 +109,20 @@ impl Class {
                 format!("All {seats_max} seats are taken. The teacher can add more with --seats."),
             ));
         }
-        let id = self.seats.len() + self.removed.len() + 1;
+        self.add_seat(seat, self.lesson);
+        Ok(())
+    }
+
+    pub(super) fn add_seat(&mut self, mut seat: Seat, lesson: usize) -> SeatId {
+        let id = self.seat_numbers() + 1;
         while self.seats.values().any(|other| other.name == seat.name) {
             seat.name = format!("{} {id}", seat.name);
         }
-        seat.begin(self.lesson, seat.seen_at);
+        seat.begin(lesson, seat.seen_at);
         (seat.is_paused, seat.version) = (self.is_paused, self.version);
         self.seats_by_secret.insert(seat.secret.clone(), id);
         self.seats.insert(id, seat);
-        Ok(())
+        id
     }
 
     fn seat_action(&mut self, now: u64, id: SeatId, client: ClientId, action: SeatAction) -> Result<(), Refusal> {
@@ -132,8 +144,7 @@ impl Class {
     fn upload(&mut self, now: u64, id: SeatId, client: ClientId, upload: Upload) -> Result<(), Refusal> {
         self.check_open(now)?;
         let Upload { number, splice, mut status } = upload;
-        let attempt =
-            self.attempt(AttemptId { seat: id, number }).ok_or(Refusal::new(400, "There is no such attempt."))?;
+        let attempt = self.attempt(AttemptId { seat: id, number }).ok_or_else(no_such_attempt)?;
         let lesson = Arc::clone(&self.lessons[attempt.lesson]);
         let dropped = attempt.transcript.inputs.len().saturating_sub(splice.keep);
         let seat = self.changed_seat(id)?;
@@ -161,6 +172,7 @@ impl Class {
             attempt.progress_at = now;
         }
         (attempt.status, attempt.author) = (status, Some(client));
+        attempt.written_at = now;
         Ok(())
     }
 
@@ -211,6 +223,7 @@ impl Class {
             Order::Remove => {
                 let secret = seat.secret.clone();
                 self.seats_by_secret.remove(&secret);
+                self.removed_secrets.insert(scenario_hash(&secret));
                 self.seats.remove(&id);
                 self.removed.push((id, self.version));
             }

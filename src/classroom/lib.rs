@@ -7,7 +7,7 @@
 //! it has not [asked for or earned](handout). No clock, disk or socket is used here, so the clients run in a browser too.
 //!
 //! Reading order: [`protocol`], [`transcript`]; for the server [`class`], [`event`], `view`, [`handout`]; for the app
-//! [`connection`], [`attempt_copy`], [`seat_client`], [`teacher_client`].
+//! [`connection`], [`attempt_copy`], [`trial`], [`seat_client`], [`teacher_client`]; for both [`recovery`].
 
 pub mod attempt_copy;
 pub mod class;
@@ -15,7 +15,9 @@ pub mod connection;
 pub mod event;
 pub mod handout;
 pub mod protocol;
+pub mod recovery;
 pub mod seat_client;
 pub mod teacher_client;
 pub mod transcript;
+pub mod trial;
 mod view;

@@ -6,6 +6,8 @@ use serde_json::json;
 use super::attempt_copy::AttemptCopy;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
 use super::protocol::{ClientId, Request, SEAT_PATH, SeatAction, SeatState, SeatView};
+use super::recovery::{Known, SignedReceipt};
+use super::trial::StartTrialProcess;
 
 const SAVED_VERSION: u32 = 1;
 
@@ -16,6 +18,7 @@ pub struct SeatClient {
     version: u64,
     wants_claim: bool,
     wanted_hand: Option<bool>,
+    start_trial: Option<StartTrialProcess>,
     pub state: SeatState,
     pub attempt: Option<AttemptCopy>,
 }
@@ -28,12 +31,14 @@ pub struct SavedSeat {
     #[serde(default)]
     clients: Vec<ClientId>,
     attempt: Option<AttemptCopy>,
+    #[serde(default)]
+    known: Known,
 }
 
 impl SavedSeat {
     #[must_use]
     pub fn new(secret: String) -> Self {
-        Self { version: SAVED_VERSION, secret, clients: Vec::new(), attempt: None }
+        Self { version: SAVED_VERSION, secret, clients: Vec::new(), attempt: None, known: Known::default() }
     }
 
     /// # Errors
@@ -47,22 +52,38 @@ impl SavedSeat {
 impl SeatClient {
     #[must_use]
     pub fn new(transport: Box<dyn Transport>, id: ClientId, saved: SavedSeat) -> Self {
+        let mut connection = Connection::new(transport, SEAT_PATH, saved.secret);
+        connection.known = saved.known;
         Self {
-            connection: Connection::new(transport, SEAT_PATH, saved.secret),
+            connection,
             ids: [id].into_iter().chain(saved.clients).collect(),
             version: 0,
             wants_claim: true,
             wanted_hand: None,
+            start_trial: None,
             state: SeatState::default(),
             attempt: saved.attempt,
         }
     }
 
+    /// Replays inputs in another process first.
+    #[must_use]
+    pub fn with_trials(mut self, start: StartTrialProcess) -> Self {
+        self.start_trial = Some(start);
+        self
+    }
+
     /// The text that [`SavedSeat::parse`] reads.
     #[must_use]
     pub fn saved_text(&self) -> String {
-        json!({"version": SAVED_VERSION, "secret": self.secret(), "clients": self.ids, "attempt": self.attempt})
-            .to_string()
+        json!({
+            "version": SAVED_VERSION,
+            "secret": self.secret(),
+            "clients": self.ids,
+            "attempt": self.attempt,
+            "known": self.connection.known,
+        })
+        .to_string()
     }
 
     #[must_use]
@@ -89,21 +110,53 @@ impl SeatClient {
         let mut has_news = false;
         while let Some((_, outcome)) = self.connection.receive::<SeatView>() {
             has_news = true;
-            // The answers of the two channels may overtake each other.
-            let Outcome::View(view) = outcome else { continue };
-            if view.version < self.version {
-                continue;
+            match outcome {
+                Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => {
+                    self.merge(view, stamp.and_then(|stamp| stamp.receipt));
+                }
+                Outcome::FellBack(view, stamp) => {
+                    self.recover(&view, stamp.receipt.as_ref());
+                    self.merge(view, stamp.receipt);
+                }
+                _ => {}
             }
-            let is_claimed = view.attempt.writer == Some(self.ids[0]);
-            AttemptCopy::receive(&mut self.attempt, view.attempt, &self.ids);
-            if is_claimed {
-                self.wants_claim = false;
-                self.ids.truncate(1);
-            }
-            self.wanted_hand.take_if(|is_up| *is_up == view.seat.is_hand_up);
-            (self.version, self.state) = (view.version, view.seat);
+        }
+        if let (Some(attempt), Some(start)) = (&mut self.attempt, self.start_trial) {
+            attempt.require_trial(start);
         }
         has_news
+    }
+
+    fn merge(&mut self, view: SeatView, receipt: Option<SignedReceipt>) {
+        let is_claimed = view.attempt.writer == Some(self.ids[0]);
+        let id = view.attempt.id;
+        AttemptCopy::receive(&mut self.attempt, view.attempt, &self.ids);
+        if receipt.is_some() && self.attempt.as_ref().is_some_and(|attempt| attempt.id == id) {
+            self.connection.known.receipt = receipt;
+        }
+
+        if is_claimed {
+            self.wants_claim = false;
+            self.ids.truncate(1);
+        }
+        self.wanted_hand.take_if(|is_up| *is_up == view.seat.is_hand_up);
+        (self.version, self.state) = (view.version, view.seat);
+    }
+
+    /// The server has found the attempt of the seat's receipt, or made it again. What it lacks is then uploaded as usual.
+    fn recover(&mut self, view: &SeatView, receipt: Option<&SignedReceipt>) {
+        // Before its first view a client knows nothing of its hand.
+        if self.version > 0 {
+            self.wanted_hand.get_or_insert(self.state.is_hand_up);
+        }
+
+        if let (Some(attempt), Some(old), Some(new)) = (&mut self.attempt, &self.connection.known.receipt, receipt) {
+            let is_own = view.attempt.author.is_some_and(|author| self.ids.contains(&author));
+            attempt.rebase(&view.attempt);
+            if !is_own && new.receipt.has_writes_after(&old.receipt) {
+                attempt.give_way(&view.attempt);
+            }
+        }
     }
 
     pub fn send(&mut self) {

@@ -11,11 +11,15 @@ use super::connection::{Channel, Connection, Outcome, Problem, Transport};
 use super::protocol::{
     ClassState, ClientId, Order, Request, SeatId, SeatRow, SharedScreen, TEACHER_PATH, TeacherAction, TeacherView,
 };
+use super::recovery::SentLesson;
+use super::trial::StartTrialProcess;
 
 /// A connected seat is heard of every 20 seconds.
 const AWAY_SECONDS: u64 = 60;
 /// A seat is stuck when it has made no progress for twice the median of the class, and for this long.
 const STUCK_SECONDS_MIN: u64 = 180;
+/// Stands for a watched seat that has not come back yet after a loss. Seats are numbered from 1.
+const ABSENT_SEAT: SeatId = 0;
 
 pub struct TeacherClient {
     connection: Connection,
@@ -25,10 +29,29 @@ pub struct TeacherClient {
     /// The first is sent until the server has answered.
     queue: VecDeque<TeacherAction>,
     watched: Option<SeatId>,
+    /// What may have to be sent again after a loss.
+    orders: Vec<SentOrder>,
+    last_show: Option<TeacherAction>,
+    /// What is to be sent when the seat with this secret has come back.
+    held: Vec<(String, Held)>,
+    renumbering: Option<BTreeMap<SeatId, SeatId>>,
+    start_trial: Option<StartTrialProcess>,
     pub class: ClassState,
     pub lessons: Vec<Arc<Scenario>>,
     pub seats: BTreeMap<SeatId, SeatRow>,
     pub attempt: Option<AttemptCopy>,
+}
+
+struct SentOrder {
+    serial: u64,
+    /// Of the seats, whose numbers may go to others after a loss.
+    secrets: Option<Vec<String>>,
+    order: Order,
+}
+
+enum Held {
+    Order(Order),
+    Watch,
 }
 
 /// Why a seat stands where it does in the list, the most urgent first.
@@ -51,11 +74,28 @@ impl TeacherClient {
             serial: 0,
             queue: VecDeque::new(),
             watched: None,
+            orders: Vec::new(),
+            last_show: None,
+            held: Vec::new(),
+            renumbering: None,
+            start_trial: None,
             class: ClassState::default(),
             lessons: Vec::new(),
             seats: BTreeMap::new(),
             attempt: None,
         }
+    }
+
+    /// Replays the inputs of seats in another process first.
+    #[must_use]
+    pub fn with_trials(mut self, start: StartTrialProcess) -> Self {
+        self.start_trial = Some(start);
+        self
+    }
+
+    /// Says once that the class's database has fallen back to an older copy: the new numbers of the seats that it still has.
+    pub fn take_renumbering(&mut self) -> Option<BTreeMap<SeatId, SeatId>> {
+        self.renumbering.take()
     }
 
     #[must_use]
@@ -71,12 +111,18 @@ impl TeacherClient {
     pub fn order(&mut self, seats: Option<Vec<SeatId>>, order: Order) {
         self.queue_upload();
         self.serial += 1;
+
+        let secret = |id: &SeatId| Some(self.seats.get(id)?.secret.clone());
+        let secrets = seats.as_ref().map(|seats| seats.iter().filter_map(secret).collect());
+        self.orders.push(SentOrder { serial: self.serial, secrets, order: order.clone() });
+
         self.queue.push_back(TeacherAction::Order { serial: self.serial, seats, order });
     }
 
     /// Also gives back a seat that was taken over.
     pub fn watch(&mut self, seat: Option<SeatId>) {
         self.queue_upload();
+        self.held.retain(|(_, held)| !matches!(held, Held::Watch));
         (self.watched, self.attempt) = (seat, None);
         self.queue.push_back(TeacherAction::Watch(seat));
     }
@@ -85,7 +131,8 @@ impl TeacherClient {
         if self.queue.len() > 1 {
             self.queue.pop_back_if(|waiting| matches!(waiting, TeacherAction::Show(_)));
         }
-        self.queue.push_back(TeacherAction::Show(screen));
+        self.last_show = Some(TeacherAction::Show(screen));
+        self.queue.extend(self.last_show.clone());
     }
 
     pub fn end(&mut self) {
@@ -103,15 +150,77 @@ impl TeacherClient {
         let mut has_news = false;
         while let Some((channel, outcome)) = self.connection.receive::<TeacherView>() {
             has_news = true;
-            if channel == Channel::Action && !matches!(outcome, Outcome::Failed) {
-                self.queue.pop_front();
+            if channel == Channel::Action && !matches!(outcome, Outcome::Failed | Outcome::FellBack(..)) {
+                self.acknowledge();
             }
             match outcome {
-                Outcome::View(view) if view.version >= self.version => self.merge(view),
+                Outcome::View(view, stamp) if stamp.is_some() || view.version >= self.version => self.merge(view),
+                Outcome::FellBack(view, stamp) => self.recover(view, stamp.last_serial),
                 _ => {}
             }
+            self.release_held();
+        }
+        if let (Some(attempt), Some(start)) = (&mut self.attempt, self.start_trial) {
+            attempt.require_trial(start);
         }
         has_news
+    }
+
+    fn acknowledge(&mut self) {
+        if let Some(TeacherAction::Order { serial, seats: None, order: Order::Lesson(lesson) }) = self.queue.pop_front()
+        {
+            self.connection.known.sent_lesson = Some(SentLesson { serial, lesson });
+        }
+    }
+
+    /// Takes the whole view of a class that has lost something, and sends again what it lacks.
+    fn recover(&mut self, view: TeacherView, last_serial: u64) {
+        let old_seats = std::mem::take(&mut self.seats);
+        let unsent = std::mem::take(&mut self.queue);
+        let watched = self.watched.take();
+        self.attempt = None;
+        self.lessons.clear();
+        self.merge(view);
+        self.renumbering =
+            Some(old_seats.iter().filter_map(|(old, seat)| Some((*old, self.seat_of(&seat.secret)?))).collect());
+
+        let lost: Vec<SentOrder> = self.orders.extract_if(.., |sent| sent.serial > last_serial).collect();
+        for SentOrder { serial, secrets, order } in lost {
+            let is_unsent =
+                unsent.iter().any(|it| matches!(it, TeacherAction::Order { serial: own, .. } if *own == serial));
+            // Seats have followed the others already, and would be broken, set back or begin anew a second time.
+            let may_repeat = matches!(order, Order::Message(_) | Order::Pause(_) | Order::Remove);
+            match secrets {
+                _ if !is_unsent && !may_repeat => {}
+                None => self.order(None, order),
+                Some(secrets) => {
+                    self.held.extend(secrets.into_iter().map(|secret| (secret, Held::Order(order.clone()))))
+                }
+            }
+        }
+
+        match watched.and_then(|id| old_seats.get(&id)) {
+            Some(seat) => self.held.insert(0, (seat.secret.clone(), Held::Watch)),
+            None => self.queue.push_back(TeacherAction::Watch(None)),
+        }
+        self.watched = watched.map(|_| ABSENT_SEAT);
+        self.queue.extend(self.last_show.clone());
+        // An end that was lost is not repeated, since the seats could not send their inputs again.
+        self.queue.extend(unsent.into_iter().filter(|action| matches!(action, TeacherAction::End)));
+    }
+
+    fn release_held(&mut self) {
+        for (secret, held) in std::mem::take(&mut self.held) {
+            match (self.seat_of(&secret), held) {
+                (Some(seat), Held::Order(order)) => self.order(Some(vec![seat]), order),
+                (Some(seat), Held::Watch) => self.watch(Some(seat)),
+                (None, held) => self.held.push((secret, held)),
+            }
+        }
+    }
+
+    fn seat_of(&self, secret: &str) -> Option<SeatId> {
+        self.seats.iter().find(|(_, seat)| seat.secret == secret).map(|(id, _)| *id)
     }
 
     fn merge(&mut self, view: TeacherView) {

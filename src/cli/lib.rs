@@ -77,7 +77,12 @@ pub const BAD_INPUT: u8 = 2;
 /// Runs the program; returns its exit code.
 pub fn main(arguments: impl IntoIterator<Item = OsString>, out: &mut dyn Write, err: &mut dyn Write) -> u8 {
     let err = &mut EscapingWriter(err);
-    let parsed = match parse(&arguments.into_iter().collect::<Vec<_>>()) {
+    let words: Vec<OsString> = arguments.into_iter().collect();
+    if words.get(1).is_some_and(|word| word == class::trial_process::COMMAND) {
+        return class::trial_process::trial_replay(out).unwrap_or_else(|failure| failure.exit_code());
+    }
+
+    let parsed = match parse(&words) {
         Ok(parsed) => parsed,
         Err(error) => return show_usage(&error, out, err),
     };

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 use tokio::net::{TcpListener, TcpSocket};
 
 use podlab_class_server::client::Address;
-use podlab_class_server::database::Location;
+use podlab_class_server::database::{Location, Target};
 use podlab_class_server::replica::Replica;
 use podlab_class_server::secret::{CODE_LENGTH, SECRET_LENGTH, random_code};
 use podlab_class_server::server::{Options, Server};
@@ -54,7 +54,7 @@ pub struct Classroom {
     /// Speak plain HTTP to a proxy that does the TLS, and believe its X-Forwarded-For.
     #[arg(long, conflicts_with = "tls_cert")]
     pub behind_proxy: bool,
-    /// A SQLite file, or postgres://… for several servers [default: classroom.db in podlab's data folder].
+    /// A SQLite file, or for several servers postgres://… or "host=… dbname=…" [default: classroom.db in podlab's data folder].
     #[arg(long, value_name = "FILE|URL", env = "PODLAB_DATABASE", hide_env_values = true)]
     pub database: Option<String>,
     /// The name of the class in the database. A class that exists goes on.
@@ -188,7 +188,11 @@ async fn serve(
 
 fn grade(file: &str, text: &str, language: Language) -> Grade {
     let grader = Grader { lessons: Vec::new(), language, timeout: Duration::from_secs(60) };
-    grader.grade(file, text).expect("the server writes the first line itself")
+    grader.grade(file, text).unwrap_or_else(|error| Grade {
+        file: file.to_owned(),
+        error: Some(error),
+        ..Grade::default()
+    })
 }
 
 fn listen(address: SocketAddr) -> io::Result<TcpListener> {
@@ -210,13 +214,13 @@ fn outside_address(bound: SocketAddr) -> SocketAddr {
     bound.ip().is_unspecified().then(on_default_route).flatten().unwrap_or(reachable(bound))
 }
 
-fn location(args: &Classroom) -> Result<Location> {
+fn location(args: &Classroom) -> Result<Target> {
     if let Some(given) = &args.database {
-        return Location::parse(given);
+        return Target::parse(given, environment::variable);
     }
     let folder = environment::data_folder().context("there is no home folder; name a file with --database")?;
     std::fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
-    Ok(Location::File(folder.join("classroom.db")))
+    Ok(Location::File(folder.join("classroom.db")).into())
 }
 
 fn new_class(args: &Classroom, lessons: Vec<Arc<ClassLesson>>, url: &Address) -> Result<Class> {

@@ -9,7 +9,7 @@ use podlab_classroom::seat_client::{SavedSeat, SeatClient};
 use podlab_scenario::Language;
 use podlab_tui::App;
 
-use super::{Connection, ask, runtime};
+use super::{Connection, ask, runtime, trial_process};
 use crate::failure::Failure;
 use crate::{files, plain, play};
 
@@ -54,7 +54,8 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
         }
         seat
     };
-    let seat = SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved);
+    let seat = SeatClient::new(client.into_transport(runtime.handle().clone()), random_number(), saved)
+        .with_trials(trial_process::start);
     let save = move |text: &str| {
         files::write_atomically(&path, text.as_bytes()).map_err(|error| format!("{}: {error}", path.display()))
     };
@@ -66,6 +67,9 @@ pub fn join(args: &Join, language: Option<Language>, out: &mut dyn Write) -> Res
     }
     if args.plain {
         sync_while(&mut app, |app| app.session().is_none());
+        while app.is_loading() {
+            app.sync_class(0);
+        }
         plain::play(&mut app, out)?;
     } else {
         play::run_on_terminal(&mut app)?;

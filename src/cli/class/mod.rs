@@ -3,6 +3,7 @@
 pub mod classroom;
 pub mod join;
 pub mod teach;
+pub(crate) mod trial_process;
 
 use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;

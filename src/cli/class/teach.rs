@@ -14,7 +14,7 @@ use podlab_classroom::teacher_client::TeacherClient;
 use podlab_scenario::Language;
 use podlab_session::attempt::Header;
 
-use super::{Connection, ask, runtime};
+use super::{Connection, ask, runtime, trial_process};
 use crate::failure::Failure;
 use crate::{files, play};
 
@@ -43,7 +43,8 @@ pub fn teach(args: &Teach, language: Option<Language>, out: &mut dyn Write) -> R
     }
     play::needs_terminal()?;
     let mut app = play::app(None, play::Options { progress: None, ..play::options(1, 1.0, language) })?;
-    app.teach_class(TeacherClient::new(client.into_transport(runtime.handle().clone()), random_number(), secret));
+    let teacher = TeacherClient::new(client.into_transport(runtime.handle().clone()), random_number(), secret);
+    app.teach_class(teacher.with_trials(trial_process::start));
     play::run_on_terminal(&mut app)?;
     Ok(0)
 }

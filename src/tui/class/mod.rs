@@ -117,6 +117,7 @@ impl App {
         if let Some((id, update)) = link.attempt().and_then(|attempt| Some((attempt.id(), attempt.update()?))) {
             self.apply_update(id, update);
         }
+        self.follow_renumbering();
         while let Some(instruction) = self.link().attempt().and_then(AttemptCopy::take_instruction) {
             self.follow_instruction(instruction);
             self.record_for_class(CLOCK_MICROS);
@@ -166,6 +167,9 @@ impl App {
                 session.cancel_all_requests();
                 session.pace_mut().resume();
                 self.attach_as(*session, Opening::Continued);
+                if self.link().attempt().is_some_and(AttemptCopy::take_dropped_input) {
+                    self.notify(self.locale.text("class-input-dropped"), Meaning::Warning);
+                }
             }
             Update::Show(_) if is_same_attempt && self.is_on_own_copy() => {}
             Update::Show(mut session) => {

@@ -64,7 +64,7 @@ impl Seat {
             () if is_handed_in => ("class-seat-handed-in", Meaning::Good),
             () => ("class-seat", Meaning::Muted),
         };
-        let message = state.message.iter().filter(|(version, _)| *version > self.read_message);
+        let message = state.message.iter().filter(|(version, _)| *version != self.read_message);
         let mut lines: Vec<_> =
             message.map(|(_, text)| (locale.with("class-says", &[("text", text.into())]), Meaning::Key)).collect();
         lines.extend(self.save_error.clone().map(|error| (error, Meaning::Bad)));

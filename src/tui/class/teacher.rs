@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use ratatui::buffer::Buffer;
 
+use podlab_classroom::attempt_copy::AttemptCopy;
 use podlab_classroom::protocol::{Order, SeatId, SeatRow, SharedScreen};
 use podlab_classroom::teacher_client::TeacherClient;
 
@@ -78,6 +79,9 @@ impl Teacher {
         let (id, meaning) = match self.watched() {
             _ if class.code.is_empty() => ("class-connecting", Meaning::Muted),
             _ if self.sharing.is_some() => ("class-sharing", Meaning::Warning),
+            Some(_) if self.client.attempt.as_ref().is_some_and(AttemptCopy::is_damaged) => {
+                ("class-not-replayed", Meaning::Bad)
+            }
             Some(_) if self.has_taken_over() => ("class-taken", Meaning::Warning),
             Some(_) if is_on_own_copy => ("class-own-copy", Meaning::Busy),
             Some(_) => ("class-live", Meaning::Accent),
@@ -91,6 +95,14 @@ impl Teacher {
 impl App {
     pub fn teach_class(&mut self, client: TeacherClient) {
         self.enter_class(Role::Teacher(Box::new(Teacher { client, marked: BTreeSet::new(), sharing: None })));
+    }
+
+    /// After a loss in the class's database, the number of a marked seat may be somebody else's.
+    pub(super) fn follow_renumbering(&mut self) {
+        let Role::Teacher(teacher) = &mut self.link().role else { return };
+        let Some(numbers) = teacher.client.take_renumbering() else { return };
+        teacher.marked = teacher.marked.iter().filter_map(|seat| numbers.get(seat).copied()).collect();
+        self.notify(self.locale.text("class-fell-back"), Meaning::Warning);
     }
 
     pub(crate) fn share_frame(&mut self, buffer: &Buffer) {

@@ -4,17 +4,17 @@ use serde_json::{Value, json};
 
 use super::server::{RUNTIME, Server};
 
-fn action(action: Value) -> Value {
+pub(super) fn action(action: Value) -> Value {
     json!({"client": 1, "since": 0, "action": action})
 }
 
-fn upload(base: u64, keep: usize, text: &str, status: Value) -> Value {
+pub(super) fn upload(base: u64, keep: usize, text: &str, status: Value) -> Value {
     action(
         json!({"upload": {"number": 0, "splice": {"base": base, "keep": keep, "text": text, "clock": ""}, "status": status}}),
     )
 }
 
-fn seated(server: &Server, name: &str) -> String {
+pub(super) fn seated(server: &Server, name: &str) -> String {
     let secret = server.join(name);
     assert_eq!(server.request("api/seat", &secret, action(json!("claim"))).0, 200);
     secret

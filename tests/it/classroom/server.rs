@@ -99,7 +99,7 @@ impl Drop for Server {
 /// Listens on a Unix socket in its own folder.
 pub(super) struct Postgres {
     programs: PathBuf,
-    folder: TempDir,
+    pub folder: TempDir,
 }
 
 impl Postgres {
@@ -117,13 +117,20 @@ impl Postgres {
     }
 
     pub(super) fn control(&self, words: &str) {
+        self.run(&format!("\"$0\"/pg_ctl -D data -l log {words}"));
+    }
+
+    /// Runs a command in the folder, as its owner; `$0` is the folder of the programs.
+    pub(super) fn run(&self, command: &str) {
         // PostgreSQL refuses to run as root.
-        let script = format!(
-            "[ $(id -u) = 0 ] && chown nobody . && as='runuser -u nobody --'; $as \"$0\"/pg_ctl -D data -l log {words}"
-        );
+        let script = format!("[ $(id -u) = 0 ] && as='runuser -u nobody --' && chown -fR nobody .; $as {command}");
         let output =
             Command::new("sh").args(["-c", &script]).arg(&self.programs).current_dir(&self.folder).output().unwrap();
         assert!(output.status.success(), "{output:?}");
+    }
+
+    pub(super) fn sql(&self, statements: &str) {
+        self.run(&format!("\"$0\"/psql -h \"$PWD\" -U podlab -d postgres -v ON_ERROR_STOP=1 -c \"{statements}\""));
     }
 
     pub(super) fn url(&self) -> String {

@@ -12,26 +12,30 @@ use podlab::tui::App;
 use super::server::{RUNTIME, Server};
 use crate::app::{Terminal, at_home, podlab, press};
 
-const TEACHER: usize = 0;
+pub(super) const TEACHER: usize = 0;
 
-struct Room {
-    server: Server,
-    apps: Vec<App>,
+pub(super) struct Room {
+    pub server: Server,
+    pub apps: Vec<App>,
     /// What the seat that changed last keeps on its device.
-    saved: Rc<RefCell<String>>,
+    pub saved: Rc<RefCell<String>>,
     folder: tempfile::TempDir,
 }
 
 impl Room {
     fn open() -> Self {
+        Self::with(&["hello-pod"])
+    }
+
+    pub(super) fn with(arguments: &[&str]) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let (server, mut teacher) = (Server::start(folder.path(), &["hello-pod"]), at_home());
+        let (server, mut teacher) = (Server::start(folder.path(), arguments), at_home());
         let transport = server.client().into_transport(RUNTIME.handle().clone());
         teacher.teach_class(TeacherClient::new(transport, 1, server.teacher_secret().to_owned()));
         Self { server, apps: vec![teacher], saved: Rc::default(), folder }
     }
 
-    fn sit_down(&mut self, saved: SavedSeat) -> usize {
+    pub(super) fn sit_down(&mut self, saved: SavedSeat) -> usize {
         let (mut app, device) = (at_home(), Rc::clone(&self.saved));
         let client =
             SeatClient::new(self.server.client().into_transport(RUNTIME.handle().clone()), random_number(), saved);
@@ -41,13 +45,25 @@ impl Room {
         self.apps.len() - 1
     }
 
-    fn join(&mut self, name: &str) -> usize {
+    pub(super) fn join(&mut self, name: &str) -> usize {
         self.sit_down(SavedSeat::new(self.server.join(name)))
+    }
+
+    /// Lets time pass for everybody.
+    #[cfg(unix)]
+    #[track_caller]
+    pub(super) fn until(&mut self, is_so: impl Fn(&[App]) -> bool) {
+        let is_reached = (0..1_000).any(|_| {
+            std::thread::sleep(Duration::from_millis(25));
+            self.apps.iter_mut().for_each(|app| app.tick(50_000));
+            is_so(&self.apps)
+        });
+        assert!(is_reached);
     }
 
     /// Presses keys, and lets time pass for everybody until the screen matches.
     #[track_caller]
-    fn does(&mut self, app: usize, keys: &str, pattern: &str) -> String {
+    pub(super) fn does(&mut self, app: usize, keys: &str, pattern: &str) -> String {
         let (mut screen, regex) = (press(&mut self.apps[app], keys), regex::Regex::new(pattern).unwrap());
         for _ in 0..1_000 {
             if regex.is_match(&screen) {

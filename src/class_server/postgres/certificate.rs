@@ -1,0 +1,171 @@
+//! Checks the certificate of a PostgreSQL as libpq does, which takes more than a browser would.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, ensure};
+use tokio_rustls::rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use tokio_rustls::rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
+use tokio_rustls::rustls::crypto::{
+    WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature_with_raw_key,
+};
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use tokio_rustls::rustls::server::ParsedCertificate;
+use tokio_rustls::rustls::{CertificateError, DigitallySignedStruct, Error, RootCertStore, SignatureScheme};
+use x509_parser::certificate::X509Certificate;
+use x509_parser::x509::X509Version;
+
+#[derive(Clone, Debug)]
+pub(super) enum Authorities {
+    /// Or those in `SSL_CERT_FILE`.
+    System,
+    File(PathBuf),
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Check {
+    Nothing,
+    Authority(Authorities),
+    AuthorityAndName(Authorities),
+}
+
+#[derive(Debug)]
+pub(super) struct Verifier {
+    check: Check,
+    trusted: Vec<CertificateDer<'static>>,
+    algorithms: WebPkiSupportedAlgorithms,
+}
+
+pub(super) fn read_certificates(path: &Path) -> Result<Vec<CertificateDer<'static>>> {
+    let read = || {
+        let found: Vec<_> = CertificateDer::pem_slice_iter(&std::fs::read(path)?).collect::<Result<_, _>>()?;
+        ensure!(!found.is_empty(), "there is no certificate in PEM");
+        Ok(found)
+    };
+    read().with_context(|| path.display().to_string())
+}
+
+fn parse<'c>(certificate: &'c CertificateDer<'_>) -> Result<X509Certificate<'c>, Error> {
+    let (_, parsed) = x509_parser::parse_x509_certificate(certificate).map_err(|_| CertificateError::BadEncoding)?;
+    Ok(parsed)
+}
+
+impl Verifier {
+    pub(super) fn new(check: &Check, algorithms: WebPkiSupportedAlgorithms) -> Result<Self> {
+        let trusted = match check {
+            Check::Nothing => Vec::new(),
+            Check::Authority(authorities) | Check::AuthorityAndName(authorities) => match authorities {
+                Authorities::System => rustls_native_certs::load_native_certs().certs,
+                Authorities::File(path) => read_certificates(path).context("sslrootcert")?,
+            },
+        };
+        Ok(Self { check: check.clone(), trusted, algorithms })
+    }
+
+    fn check_authority(
+        &self,
+        authorities: &Authorities,
+        certificate: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        now: UnixTime,
+    ) -> Result<(), Error> {
+        let parsed = parse(certificate)?;
+        let validity = parsed.validity();
+        if !(validity.not_before.timestamp()..=validity.not_after.timestamp()).contains(&now.as_secs().cast_signed()) {
+            let (from, to) = (validity.not_before, validity.not_after);
+            return Err(Error::General(format!("its certificate is valid only from {from} to {to}")));
+        }
+
+        // A self-signed certificate is commonly its own authority.
+        if self.trusted.iter().any(|trusted| trusted == certificate) {
+            return Ok(());
+        }
+
+        let unknown = || {
+            let source = match authorities {
+                Authorities::System => "the system".to_owned(),
+                Authorities::File(path) => path.display().to_string(),
+            };
+            Error::General(format!(
+                "its certificate is signed by \"{}\", which is no authority of {source}; name the provider's with sslrootcert=FILE",
+                parsed.issuer()
+            ))
+        };
+        if parsed.issuer() == parsed.subject() {
+            return Err(unknown());
+        }
+        if parsed.version() != X509Version::V3 {
+            let advice = "issue one with a subjectAltName, or name the certificate itself with sslrootcert=FILE";
+            return Err(Error::General(format!("its certificate is of X.509 version 1; {advice}")));
+        }
+
+        let mut roots = RootCertStore::empty();
+        roots.add_parsable_certificates(self.trusted.iter().cloned());
+        let end = ParsedCertificate::try_from(certificate)?;
+        match verify_server_cert_signed_by_trust_anchor(&end, &roots, intermediates, now, self.algorithms.all) {
+            Err(Error::InvalidCertificate(CertificateError::UnknownIssuer)) => Err(unknown()),
+            verified => verified,
+        }
+    }
+}
+
+/// The common name counts only in a certificate without alternative names.
+fn check_name(certificate: &CertificateDer<'_>, server: &ServerName<'_>) -> Result<(), Error> {
+    let parsed = parse(certificate)?;
+    if !matches!(parsed.subject_alternative_name(), Ok(None)) {
+        return verify_server_name(&ParsedCertificate::try_from(certificate)?, server);
+    }
+
+    let host = server.to_str();
+    let is_host = |name: &str| match name.strip_prefix("*.") {
+        Some(domain) => host.split_once('.').is_some_and(|(_, own)| own.eq_ignore_ascii_case(domain)),
+        None => name.eq_ignore_ascii_case(&host),
+    };
+    match parsed.subject().iter_common_name().next().and_then(|name| name.as_str().ok()) {
+        Some(name) if is_host(name) => Ok(()),
+        _ => Err(Error::General(format!("its certificate is for \"{}\", not for {host}", parsed.subject()))),
+    }
+}
+
+impl ServerCertVerifier for Verifier {
+    fn verify_server_cert(
+        &self,
+        certificate: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        server: &ServerName<'_>,
+        _: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, Error> {
+        if let Check::Authority(authorities) | Check::AuthorityAndName(authorities) = &self.check {
+            self.check_authority(authorities, certificate, intermediates, now)?;
+        }
+        if let Check::AuthorityAndName(_) = self.check {
+            check_name(certificate, server)?;
+        }
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        verify_tls12_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    /// By the key alone, since rustls reads no certificate of version 1, which `openssl x509 -req` makes.
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        let key = parse(certificate)?.public_key().raw.to_vec();
+        verify_tls13_signature_with_raw_key(message, &key.into(), signature, &self.algorithms)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.algorithms.supported_schemes()
+    }
+}

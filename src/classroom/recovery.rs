@@ -1,0 +1,277 @@
+//! What makes a class whole again after its database has fallen back to an older copy.
+//!
+//! Versions, revisions and the numbers of seats are given out a second time then, so none of them shows that something was lost.
+//! A [`Mark`] does. Every answer has a [`Stamp`], and every request the mark of the last answer. A server that does not find that
+//! mark in the class's history does not act on the request: it makes a [`Repair`] and answers with a whole view.
+//!
+//! All of this travels beside the fields of the [`protocol`](super::protocol), where clients and servers without it do not look.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use podlab_session::attempt::scenario_hash;
+
+use super::class::{Class, Seat};
+use super::event::no_such_seat;
+use super::protocol::{AttemptId, ClientId, Refusal, SeatId};
+
+/// Random. A server takes a new one whenever something that it wrote may have been lost, so a history that holds a write of a
+/// writer holds all its earlier ones too.
+pub type WriterId = u32;
+
+/// A state of a class that no other history of it has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Mark {
+    /// `None` for a state that was written by a server that leaves no marks.
+    writer: Option<WriterId>,
+    version: u64,
+}
+
+/// The version after the last write of each writer.
+pub(super) type Writers = BTreeMap<WriterId, u64>;
+
+/// What the server knew of a seat at one time. The seat keeps it, and only the server can make one.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Receipt {
+    name: String,
+    attempt: usize,
+    /// The place of the attempt's lesson in the programme, and its name.
+    lesson: usize,
+    lesson_name: String,
+    written_at: u64,
+    client: Option<ClientId>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct SignedReceipt {
+    pub receipt: Receipt,
+    pub signature: String,
+}
+
+/// The last lesson that a teacher has sent to everybody.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct SentLesson {
+    pub(super) serial: u64,
+    pub(super) lesson: usize,
+}
+
+/// What a client adds to a request.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Known {
+    pub mark: Option<Mark>,
+    pub receipt: Option<SignedReceipt>,
+    pub sent_lesson: Option<SentLesson>,
+}
+
+/// What the server adds to a view, as its field `stamp`.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Stamp {
+    pub(super) mark: Mark,
+    /// Those that have written since the mark of the request.
+    writers: Writers,
+    /// Whether the mark of the request was lost. The view is whole then, and the action was not done.
+    pub(super) has_fallen_back: bool,
+    /// For a seat.
+    pub receipt: Option<SignedReceipt>,
+    /// For a teacher: the last of its orders that the class has.
+    pub(super) last_serial: u64,
+}
+
+/// An event that only follows a loss. Making it twice does no harm.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
+pub enum Repair {
+    /// The version and the seats' numbers that the lost state had used up. Clients that know no marks take only higher versions.
+    Skip {
+        version: u64,
+        seat_numbers: usize,
+    },
+    /// The seat and the attempt of this receipt exist.
+    Seat {
+        secret: String,
+        receipt: Receipt,
+    },
+    Lesson {
+        teacher: ClientId,
+        sent: SentLesson,
+    },
+}
+
+impl Mark {
+    fn is_in(self, writers: &Writers, version: u64) -> bool {
+        let last = self.writer.map_or(Some(version), |writer| writers.get(&writer).copied());
+        last.is_some_and(|last| last >= self.version)
+    }
+}
+
+impl Stamp {
+    /// Whether the view shows the state of `mark`, or a later one of the same history.
+    pub(super) fn follows(&self, mark: Mark) -> bool {
+        mark.is_in(&self.writers, self.mark.version)
+    }
+}
+
+impl Receipt {
+    /// Whether somebody has written to the attempt since the earlier receipt.
+    pub(super) fn has_writes_after(&self, earlier: &Self) -> bool {
+        self.written_at > earlier.written_at
+    }
+}
+
+impl Class {
+    #[must_use]
+    pub fn mark(&self) -> Mark {
+        Mark { writer: self.writer, version: self.version }
+    }
+
+    /// Whether the class is, or has been, in that state.
+    #[must_use]
+    pub fn has_passed(&self, mark: Mark) -> bool {
+        mark.is_in(&self.writers, self.version)
+    }
+
+    /// Follows the events of each batch.
+    pub fn end_batch(&mut self, writer: Option<WriterId>) {
+        self.writer = writer;
+        self.writers.extend(writer.map(|writer| (writer, self.version)));
+    }
+
+    /// For the answer to a request of `client`.
+    #[must_use]
+    pub fn stamp(&self, client: ClientId, known: &Known) -> Stamp {
+        let since = known.mark.map_or(0, |mark| mark.version);
+        let writers = self.writers.iter().filter(|(_, version)| **version >= since);
+        Stamp {
+            mark: self.mark(),
+            writers: writers.map(|(writer, version)| (*writer, *version)).collect(),
+            has_fallen_back: known.mark.is_some_and(|mark| !self.has_passed(mark)),
+            receipt: None,
+            last_serial: self.teachers.get(&client).map_or(0, |teacher| teacher.last_serial),
+        }
+    }
+
+    #[must_use]
+    pub fn receipt(&self, id: AttemptId) -> Option<Receipt> {
+        let seat = self.seats.get(&id.seat)?;
+        let attempt = seat.attempts.get(id.number)?;
+        Some(Receipt {
+            name: seat.name.clone(),
+            attempt: id.number,
+            lesson: attempt.lesson,
+            lesson_name: self.lessons[attempt.lesson].scenario.name().to_owned(),
+            written_at: attempt.written_at,
+            client: seat.client,
+        })
+    }
+
+    #[must_use]
+    pub fn has_removed(&self, secret: &str) -> bool {
+        self.removed_secrets.contains(&scenario_hash(secret))
+    }
+
+    /// What keeps the numbers of this state from being used again, once it is lost.
+    #[must_use]
+    pub fn skip(&self) -> Repair {
+        Repair::Skip { version: self.version, seat_numbers: self.seat_numbers() }
+    }
+
+    /// The attempt that a receipt of the seat speaks of, under its present number.
+    #[must_use]
+    pub fn attempt_of(&self, id: SeatId, receipt: &Receipt) -> Option<AttemptId> {
+        let attempts = &self.seats.get(&id)?.attempts;
+        let lesson = self.lesson_of(receipt)?;
+
+        let restored = attempts.iter().rposition(|it| it.lesson == lesson && it.restores == Some(receipt.attempt));
+        let kept = attempts.get(receipt.attempt).filter(|it| it.lesson == lesson).map(|_| receipt.attempt);
+        Some(AttemptId { seat: id, number: restored.or(kept)? })
+    }
+
+    /// Lessons that were added to the programme may have come back in another order.
+    fn lesson_of(&self, receipt: &Receipt) -> Option<usize> {
+        let has_name =
+            |index: &usize| self.lessons.get(*index).is_some_and(|it| it.scenario.name() == receipt.lesson_name);
+        std::iter::once(receipt.lesson).chain(0..self.lessons.len()).find(has_name)
+    }
+
+    /// # Errors
+    /// Why the repair has no effect.
+    pub fn repair(&mut self, now: u64, repair: Repair) -> Result<(), Refusal> {
+        self.version += 1;
+        match repair {
+            Repair::Skip { version, seat_numbers } => self.skip_to(version, seat_numbers),
+            Repair::Seat { secret, receipt } => self.restore_seat(now, secret, &receipt)?,
+            Repair::Lesson { teacher, sent } => self.restore_lesson(now, teacher, sent),
+        }
+        Ok(())
+    }
+
+    fn skip_to(&mut self, lost_version: u64, seat_numbers: usize) {
+        self.version = self.version.max(lost_version + 1);
+
+        let lost_seats = self.seat_numbers() + 1..=seat_numbers;
+        self.removed.extend(lost_seats.map(|id| (id, self.version)));
+
+        // Everything may differ from what a client has.
+        self.broadcast_version = self.version;
+        self.lessons_version = self.version;
+        for seat in self.seats.values_mut() {
+            seat.version = self.version;
+        }
+    }
+
+    fn restore_seat(&mut self, now: u64, secret: String, receipt: &Receipt) -> Result<(), Refusal> {
+        if self.has_removed(&secret) {
+            return Err(no_such_seat());
+        }
+        let Some(lesson) = self.lesson_of(receipt) else {
+            let message = format!("The class has lost {}. The teacher has to add it again.", receipt.lesson_name);
+            return Err(Refusal::new(400, message));
+        };
+
+        // Who has had a seat gets it back, although others may have filled the class meanwhile.
+        let id = self.seat_of(&secret).unwrap_or_else(|| {
+            self.add_seat(Seat { name: receipt.name.clone(), secret, seen_at: now, ..Seat::default() }, lesson)
+        });
+
+        let kept = self.attempt_of(id, receipt).map(|attempt| attempt.number);
+        let seat = self.notified_seat(id)?;
+        let number = kept.unwrap_or_else(|| {
+            // The teacher's app may have been faster to send the lesson again.
+            if seat.latest().lesson != lesson || seat.latest().transcript.revision > 0 {
+                seat.begin(lesson, now);
+            }
+            let number = seat.attempts.len() - 1;
+            seat.attempts[number].restores = Some(receipt.attempt);
+            number
+        });
+
+        // A device that was away for long must not take the seat from the one that has been used since.
+        if seat.attempts[number].written_at <= receipt.written_at {
+            seat.client = receipt.client;
+            seat.taken_over_by = None;
+        }
+        Ok(())
+    }
+
+    /// Unlike the order itself, this lets no seat begin anew that is at work on the lesson.
+    fn restore_lesson(&mut self, now: u64, teacher: ClientId, sent: SentLesson) {
+        let last_serial = self.teachers.get(&teacher).map_or(0, |teacher| teacher.last_serial);
+        if sent.serial <= last_serial || sent.lesson >= self.lessons.len() {
+            return;
+        }
+
+        self.lesson = sent.lesson;
+        for seat in self.seats.values_mut() {
+            let has_lesson = seat.attempts.iter().any(|attempt| attempt.lesson == sent.lesson);
+            if !has_lesson && seat.latest().restores.is_none() {
+                seat.begin(sent.lesson, now);
+                seat.version = self.version;
+                seat.writer_version = self.version;
+            }
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! The process that replays a seat's inputs before the app does: a job on each line of its input, a result on each of its output.
+
+use std::io::{self, BufRead, BufReader, Write};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::task::Poll;
+use std::time::{Duration, Instant};
+
+use podlab_classroom::trial::{TrialFailure, TrialJob, TrialProcess, TrialReplay};
+
+use crate::failure::Failure;
+use crate::grade_process::limit_memory;
+
+/// Only podlab itself uses it, so it is no command of the parser, with help and completions.
+pub(crate) const COMMAND: &str = "--trial-replay";
+/// Generous, since the app goes on meanwhile and the user can give up earlier.
+const TIME_MAX: Duration = Duration::from_secs(300);
+/// An app that waits for a result asks without a pause of its own.
+const WAIT: Duration = Duration::from_millis(5);
+
+struct ChildProcess {
+    child: Child,
+    jobs: Sender<TrialJob>,
+    results: Receiver<Result<(), String>>,
+    started_at: Instant,
+}
+
+#[expect(clippy::disallowed_methods, reason = "a replay is limited in real time")]
+fn now() -> Instant {
+    Instant::now()
+}
+
+pub(super) fn start() -> Result<Box<dyn TrialProcess>, String> {
+    match ChildProcess::spawn() {
+        Ok(process) => Ok(Box::new(process)),
+        Err(error) => Err(format!("The replay could not be started: {error}")),
+    }
+}
+
+impl ChildProcess {
+    fn spawn() -> io::Result<Self> {
+        let mut command = Command::new(std::env::current_exe()?);
+        command.arg(COMMAND).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
+        let mut child = command.spawn()?;
+        let mut input = child.stdin.take().expect("it is piped");
+        let mut output = BufReader::new(child.stdout.take().expect("it is piped")).lines();
+
+        // The pipes may block, so a thread serves them. It ends with the process.
+        let (jobs, waiting) = mpsc::channel::<TrialJob>();
+        let (finished, results) = mpsc::channel();
+        let process = Self { child, jobs, results, started_at: now() };
+        std::thread::Builder::new().spawn(move || {
+            waiting.iter().try_for_each(|job| {
+                writeln!(input, "{}", serde_json::to_string(&job).ok()?).ok()?;
+                finished.send(serde_json::from_str(&output.next()?.ok()?).ok()?).ok()
+            })
+        })?;
+        Ok(process)
+    }
+}
+
+impl TrialProcess for ChildProcess {
+    fn start(&mut self, job: TrialJob) {
+        self.started_at = now();
+        // If the process has ended, `result` says so.
+        drop(self.jobs.send(job));
+    }
+
+    fn result(&mut self) -> Poll<Result<(), TrialFailure>> {
+        Poll::Ready(match self.results.recv_timeout(WAIT) {
+            Ok(result) => result.map_err(TrialFailure::Other),
+            Err(RecvTimeoutError::Timeout) if now() < self.started_at + TIME_MAX => return Poll::Pending,
+            Err(RecvTimeoutError::Timeout) => Err(TrialFailure::Other(format!("It takes longer than {TIME_MAX:?}."))),
+            Err(RecvTimeoutError::Disconnected) => {
+                Err(TrialFailure::Crashed("It meets a bug in podlab, or needs more than 2 GB.".to_owned()))
+            }
+        })
+    }
+}
+
+impl Drop for ChildProcess {
+    fn drop(&mut self) {
+        // It may have ended by itself.
+        drop(self.child.kill());
+        drop(self.child.wait());
+    }
+}
+
+/// What the process does.
+pub(crate) fn trial_replay(out: &mut dyn Write) -> Result<u8, Failure> {
+    let (sender, lines) = mpsc::channel();
+    std::thread::Builder::new().spawn(move || {
+        drop(io::stdin().lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
+        // The app is gone, perhaps killed, and the replay may be endless.
+        std::process::exit(0);
+    })?;
+    limit_memory();
+
+    let mut replay = TrialReplay::default();
+    for line in lines {
+        let job = serde_json::from_str(&line).map_err(Failure::input)?;
+        writeln!(out, "{}", serde_json::json!(replay.run(job)))?;
+        out.flush()?;
+    }
+    Ok(0)
+}
