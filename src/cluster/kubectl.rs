@@ -165,8 +165,8 @@ impl Cluster {
         let Some(running) = self.kubectl.invocations.get_mut(&number) else { return };
         if matches!(incoming, Some(Incoming::Stream { .. })) && running.output.len() > OUTPUT_BYTES {
             let size = OUTPUT_BYTES >> 20;
-            running.output +=
-                &format!("\npodlab: the command is interrupted after {size} MiB of output, its own limit\n");
+            let message = format!("\npodlab: the command is interrupted after {size} MiB of output, its own limit\n");
+            running.print(StreamName::Stderr, &message);
             return self.apply_kubectl_steps(number, vec![Step::Exit { code: INTERRUPTED }]);
         }
         let reply = match incoming {

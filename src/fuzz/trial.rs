@@ -74,7 +74,7 @@ fn check(
 ) -> Result<(), Finding> {
     let arrival = session.cluster().clone();
     let pods_max = arrival.count_of(Kind::Pod) + NEW_PODS_MAX;
-    let is_overgrown = |cluster: &Cluster| cluster.count_of(Kind::Pod) > pods_max;
+    let is_overgrown = |cluster: &Cluster| cluster.count_of(Kind::Pod) > pods_max || cluster.exceeded_limit().is_some();
 
     let mut player = Player::new(session);
     let mut invariants = Invariants::default();
