@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use podlab_scenario::{Scenario, load};
+use podlab_scenario::{Scenario, load_stored};
 use podlab_session::Session;
 use podlab_session::attempt::{Attempt, Recorder, Replay};
 
@@ -217,7 +217,7 @@ impl AttemptCopy {
     }
 
     fn try_update(&mut self) -> Result<Option<Update>, String> {
-        let read = |text: &str| load("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string());
+        let read = |text: &str| load_stored("lesson.yaml", text).map(Arc::new).map_err(|error| error.to_string());
         let verdict = match (&mut self.trial, &self.phase) {
             (Some(trial), Phase::Unopened | Phase::Following(_)) => {
                 trial.check(&self.scenario, self.seed, &self.local, self.is_writer)?

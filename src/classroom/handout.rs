@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use podlab_model::yaml;
-use podlab_scenario::{Language, Scenario, Text, load};
+use podlab_scenario::{Language, Scenario, Text, load_stored};
 
 const PLACEHOLDER: &str = "*Waiting for the class's server…*";
 
@@ -36,7 +36,7 @@ impl TryFrom<String> for ClassLesson {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self, String> {
-        let scenario = load("lesson.yaml", &text).map_err(|error| error.to_string())?;
+        let scenario = load_stored("lesson.yaml", &text).map_err(|error| error.to_string())?;
         let document = yaml::read("lesson.yaml", &text).map_err(|error| error.message)?.swap_remove(0).value;
         Ok(Self { scenario, document })
     }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use podlab_scenario::{Scenario, load};
+use podlab_scenario::{Scenario, load_stored};
 
 use super::attempt_copy::AttemptCopy;
 use super::connection::{Channel, Connection, Outcome, Problem, Transport};
@@ -226,7 +226,7 @@ impl TeacherClient {
     fn merge(&mut self, view: TeacherView) {
         (self.version, self.class) = (view.version, view.class);
         if let Some(texts) = view.lessons.filter(|texts| texts.len() != self.lessons.len()) {
-            self.lessons = texts.iter().map_while(|text| load("lesson.yaml", text).ok().map(Arc::new)).collect();
+            self.lessons = texts.iter().map_while(|text| load_stored("lesson.yaml", text).ok().map(Arc::new)).collect();
         }
         for (id, row) in view.seats {
             match row {

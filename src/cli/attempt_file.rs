@@ -1,31 +1,21 @@
 //! Finds and reads the file of an attempt.
 
-use std::fs::File;
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail};
 
+use podlab_model::text::{self, Problem};
 use podlab_session::attempt::{Attempt, AttemptStore, complete_lines};
 
 use super::attempt_folder::AttemptFolder;
-use super::environment;
-
-const BYTES_MAX: u64 = 64 << 20;
+use super::{environment, files};
 
 /// A last line that was cut short is left out, even in the middle of a character.
 pub fn read(path: &Path) -> Result<String> {
-    let mut bytes = Vec::new();
-    File::open(path)
-        .and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes))
-        .with_context(|| path.display().to_string())?;
-    ensure!(bytes.len() as u64 <= BYTES_MAX, "{}: an attempt may have 64 MiB at most", path.display());
-    // Windows PowerShell saves UTF-16.
-    let text = match bytes.as_chunks().0 {
-        [[0xff, 0xfe], units @ ..] => {
-            String::from_utf16_lossy(&units.iter().copied().map(u16::from_le_bytes).collect::<Vec<_>>())
-        }
-        _ => String::from_utf8_lossy(&bytes).into_owned(),
+    let text = match text::decode(&files::read_bytes(path)?) {
+        Ok(text) => text,
+        Err(error) if error.problem == Problem::CutShort => error.before,
+        Err(error) => bail!("{}:{error}", path.display()),
     };
     Ok(complete_lines(&text).to_owned())
 }

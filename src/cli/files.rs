@@ -1,17 +1,56 @@
 //! Reads and writes the user's files.
 
 use std::fs::File;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::Context;
 
+use podlab_model::limits::DOCUMENT_BYTES;
+use podlab_model::text;
+
 /// As many links in a row as Linux follows.
 const LINKS_MAX: usize = 40;
+/// The name of standard input in messages.
+pub(super) const STDIN: &str = "STDIN";
+
+/// The text of a file in UTF-8 or UTF-16, without its byte order mark. An error names the file.
+pub fn read_text(path: &Path) -> anyhow::Result<String> {
+    decode(&path.display().to_string(), &read_bytes(path)?)
+}
+
+/// All of standard input, like [`read_text`].
+pub(super) fn read_stdin_text() -> anyhow::Result<String> {
+    decode(STDIN, &read_bounded(io::stdin()).context(STDIN)?)
+}
+
+pub(super) fn decode(name: &str, bytes: &[u8]) -> anyhow::Result<String> {
+    text::decode(bytes).map_err(|error| anyhow::anyhow!("{name}:{error}"))
+}
 
 /// An error names the file.
-pub fn read_text(path: &Path) -> anyhow::Result<String> {
-    std::fs::read_to_string(path).with_context(|| path.display().to_string())
+pub(super) fn read_bytes(path: &Path) -> anyhow::Result<Vec<u8>> {
+    let read = || {
+        let file = std::fs::File::open(path)?;
+        if file.metadata()?.len() > DOCUMENT_BYTES as u64 {
+            return Err(too_large());
+        }
+        read_bounded(file)
+    };
+    read().with_context(|| path.display().to_string())
+}
+
+/// Pipes and devices do not tell their size, and may have no end.
+fn read_bounded(source: impl Read) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    source.take(DOCUMENT_BYTES as u64 + 1).read_to_end(&mut bytes)?;
+    if bytes.len() > DOCUMENT_BYTES { Err(too_large()) } else { Ok(bytes) }
+}
+
+pub(super) fn too_large() -> io::Error {
+    let message =
+        format!("too large for podlab, which reads {} MiB at most; check the name, or split it", DOCUMENT_BYTES >> 20);
+    io::Error::new(io::ErrorKind::FileTooLarge, message)
 }
 
 /// Writes atomically a file that the user edits or passes on: it keeps its permissions, and a link to it stays a link.

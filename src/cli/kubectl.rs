@@ -2,19 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::io::{IsTerminal, Read, Write};
+use std::io::{IsTerminal, Write};
 use std::path::Path;
 
 use anyhow::Context;
 
 use podlab_engine::SimDuration;
+use podlab_model::limits::DOCUMENT_BYTES;
 use podlab_scenario::catalog;
 use podlab_session::workspace::{self, Reading};
 use podlab_session::{Input, Session, StreamName, quoted};
 
 use super::args;
 use super::failure::Failure;
-use super::files::read_text;
+use super::files::{read_bytes, read_stdin_text, too_large};
 use super::sources;
 
 #[expect(deprecated, reason = "the released path has to resolve")]
@@ -81,15 +82,22 @@ fn with_disk_files(
 ) -> anyhow::Result<BTreeMap<String, String>> {
     paths.retain(|(path, _)| !files.keys().any(|name| path == "." || name.starts_with(&format!("{path}/"))));
     let mut seen = BTreeSet::new();
+    let mut total_bytes = 0;
     while let Some((name, reading)) = paths.pop() {
         let path = Path::new(&name);
         if !path.exists() || !seen.insert((name.clone(), reading)) {
             continue;
         }
         if !path.is_dir() {
-            let text = read_text(path)?;
-            paths.extend(reading.paths_in(&name, &text));
-            files.insert(name, text);
+            let bytes = read_bytes(path)?;
+            total_bytes += bytes.len();
+            if total_bytes > DOCUMENT_BYTES {
+                return Err(too_large()).with_context(|| format!("{name} and the other files of the command"));
+            }
+
+            let held = workspace::hold(bytes);
+            paths.extend(reading.paths_in(&name, &held));
+            files.insert(name, held);
             continue;
         }
         files.insert(format!("{name}/"), String::new());
@@ -111,7 +119,5 @@ fn stdin() -> Result<Option<String>, Failure> {
     if std::io::stdin().is_terminal() {
         return Ok(None);
     }
-    let mut text = String::new();
-    std::io::stdin().read_to_string(&mut text)?;
-    Ok(Some(text))
+    Ok(Some(read_stdin_text()?))
 }

@@ -53,6 +53,7 @@ mod signals;
 pub mod sources;
 pub mod terminal;
 pub mod test;
+mod text_lines;
 pub mod timeline;
 pub mod trace;
 mod value_parsers;

@@ -12,6 +12,7 @@ use podlab_tui::plain::{Block, PlainMode};
 
 use super::event_loop::{InputSource, Keyboard};
 use super::event_reader::has_to_end;
+use super::text_lines::TextLines;
 use super::{environment, files, play, signals};
 
 const TICK_MICROS: u64 = 50_000;
@@ -63,8 +64,8 @@ impl LinePlayer<'_> {
     /// Time passes only during commands, so that a script always prints the same.
     fn read_script(&mut self) -> io::Result<()> {
         self.tick(0)?;
-        for line in io::stdin().lines() {
-            self.enter(line?.trim_start_matches('\u{feff}'), SCRIPT_TICKS_MAX)?;
+        for line in TextLines::of_stdin() {
+            self.enter(&line?, SCRIPT_TICKS_MAX)?;
             if self.app.is_over() {
                 break;
             }

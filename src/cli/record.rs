@@ -3,13 +3,14 @@
 use std::io::Write;
 use std::path::Path;
 
+use podlab_model::text::Encoding;
 use podlab_scenario::Language;
 use podlab_scenario::spec::Solution;
 use podlab_session::Session;
 use podlab_tui::author_pane::AuthorMode;
 
 use super::failure::Failure;
-use super::files::{read_text, write_shared};
+use super::files::{decode, read_bytes, write_shared};
 use super::watch::{Watch, play_file};
 
 /// Arguments of `record`.
@@ -47,9 +48,18 @@ pub fn save(session: &Session, name: &str, path: &Path, out: &mut dyn Write) -> 
     let solution = Solution { name: names.find(is_free).expect("numbers do not end"), run: recording.commands };
     writeln!(out, "{}", solution.to_yaml())?;
     let solved = recording.outcome.map_err(|why| unchanged(&why))?;
-    let text =
-        solution.added_to(&read_text(path)?).ok_or_else(|| unchanged("copy the lines above below `solutions:`"))?;
-    write_shared(path, &text)?;
+
+    let bytes = read_bytes(path)?;
+    let text = decode(&path.display().to_string(), &bytes)?;
+    let text = solution.added_to(&text).ok_or_else(|| unchanged("copy the lines above below `solutions:`"))?;
+
+    // Windows PowerShell reads a file without a byte order mark in the local code page.
+    let (encoding, after_mark) = Encoding::split_mark(&bytes);
+    let mark = if after_mark.len() < bytes.len() { "\u{feff}" } else { "" };
+    write_shared(path, &format!("{mark}{text}"))?;
+    if encoding != Encoding::Utf8 {
+        writeln!(out, "{} was UTF-16 and is now UTF-8.", path.display())?;
+    }
     writeln!(out, "Added to {}: {solved}.", path.display())?;
     Ok(0)
 }

@@ -1,6 +1,6 @@
 //! `podlab serve`: the API of a cluster for the real kubectl.
 
-use std::io::{BufRead, Write};
+use std::io::Write;
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 use std::sync::Arc;
@@ -19,7 +19,8 @@ use podlab_wire::{bare, kubeconfig, serving, session_channel, token_key};
 use super::args::{self, Like};
 use super::failure::{Failure, warn};
 use super::kubeconfig::Kubeconfig;
-use super::{signals, sources};
+use super::text_lines::TextLines;
+use super::{files, signals, sources};
 use podlab_session::quoted;
 
 /// The clock of a served cluster starts this long before the real time, so that the two agree once it has booted.
@@ -83,8 +84,8 @@ fn scenario(args: &args::Serve) -> Result<Arc<Scenario>, Failure> {
     };
     if let Some(path) = &args.cluster {
         let name = path.display().to_string();
-        let text =
-            std::fs::read_to_string(path).map_err(|error| Failure::input(format!("cannot read {name}: {error}")))?;
+        let bytes = files::read_bytes(path).map_err(|error| Failure::input(format!("cannot read {error:#}")))?;
+        let text = files::decode(&name, &bytes)?;
         let (nodes, addons) = bare::read(&name, &text).map_err(Failure::input)?;
         spec.nodes = nodes;
         spec.addons.extend(addons);
@@ -175,12 +176,14 @@ pub(super) async fn termination_signal() -> std::io::Result<()> {
 }
 
 /// Faults come in as lines: `node-down node-1`.
+#[expect(clippy::print_stderr, reason = "a line that cannot be read is answered where errors go")]
 fn read_faults(sender: SessionSender) {
     let read = move || {
-        for line in std::io::stdin().lock().lines().map_while(Result::ok) {
-            let line = line.trim().to_owned();
-            if !line.is_empty() {
-                sender.act(move |session| inject_fault(session, &line));
+        for line in TextLines::of_stdin() {
+            match line {
+                Ok(line) if line.trim().is_empty() => {}
+                Ok(line) => sender.act(move |session| inject_fault(session, line.trim())),
+                Err(error) => eprintln!("{error}"),
             }
         }
     };

@@ -17,7 +17,7 @@ use super::files::read_text;
 /// When there is none, with the nearest name; when the file does not load, with the place in it.
 pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     let path = Path::new(name);
-    if path.is_file() {
+    if is_readable(path) {
         return from_file(path);
     }
     if let Some(found) = catalog::find(name).map_err(Failure::input)? {
@@ -36,6 +36,11 @@ pub fn scenario(name: &str) -> Result<Arc<Scenario>, Failure> {
     let hint = suggest::closest(name, all.iter().map(|scenario| scenario.name()))
         .map_or_else(|| "`podlab list` shows them all".to_owned(), |close| format!("did you mean {close}?"));
     Err(Failure::input(format!("there is no scenario \"{name}\"; {hint}")))
+}
+
+/// A file, or a pipe such as `/dev/stdin`.
+fn is_readable(path: &Path) -> bool {
+    path.exists() && !path.is_dir()
 }
 
 /// The scenario in a file.
@@ -91,7 +96,7 @@ pub(super) fn files_ending_in(paths: &[PathBuf], extensions: &[&str]) -> Result<
             if found.len() == before {
                 return Err(Failure::input(format!("{}: there is no .{} file in it", path.display(), extensions[0])));
             }
-        } else if path.is_file() {
+        } else if is_readable(path) {
             found.push(path.clone());
         } else {
             return Err(Failure::input(format!("{}: no such file or folder", path.display())));

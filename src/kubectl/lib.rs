@@ -12,12 +12,13 @@
 //! certificates, more than one context; each says so.
 //!
 //! Reading order: [`invocation`], [`session`], [`journal`], [`failure`], [`words`], [`flags`], [`commands`], [`manifests`],
-//! [`workspace`], `kustomize`, [`resources`], [`output`], [`go_template`], [`verbs`], [`completion`].
+//! [`workspace`], [`file_content`], `kustomize`, [`resources`], [`output`], [`go_template`], [`verbs`], [`completion`].
 
 pub mod archive;
 pub mod commands;
 pub mod completion;
 pub mod failure;
+pub mod file_content;
 pub mod flags;
 pub mod go_template;
 pub mod invocation;

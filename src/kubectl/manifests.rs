@@ -10,6 +10,7 @@ use podlab_apiserver::FieldValidation;
 use podlab_model::{Kind, ObjectKey, Selector, yaml};
 
 use super::failure::Failure;
+use super::file_content;
 use super::flags::Flags;
 use super::session::Session;
 use super::workspace::{Reading, join};
@@ -88,18 +89,36 @@ fn documents(session: &mut Session<'_>, flags: &Flags) -> Result<Arc<[Document]>
         let (paths, extensions) = (paths.join(" "), EXTENSIONS.join(" "));
         return Err(Failure::client(format!("error reading [{paths}]: recognized file extensions are [{extensions}]")));
     }
-    for (source, text) in files {
-        match objects(&source, &text) {
+    let mut reader = yaml::Reader::default();
+    for (source, held) in files {
+        match file_content::text(&source, &held).and_then(|text| objects(&mut reader, &source, &text)) {
             Ok(objects) => all.extend(objects.into_iter().map(|object| Ok((source.clone(), object)))),
             Err(error) => all.push(Err(Failure::client(error))),
         }
     }
+    warn_of_losses(session, &reader);
     Ok(all.into())
 }
 
+/// The real kubectl reads the same values, but says nothing.
+pub(crate) fn warn_of_losses(session: &mut Session<'_>, reader: &yaml::Reader) {
+    for yaml::Loss { file, place, kind } in reader.losses() {
+        let yaml::Place { line, column, .. } = place;
+        session.warn(&format!("podlab: {file}:{line}:{column}: {kind}, as in the real kubectl; {}", kind.remedy()));
+    }
+}
+
+/// The first document of a patch or of an editor's text; `null` if there is none.
+pub(crate) fn first_document(session: &mut Session<'_>, source: &str, text: &str) -> Result<Value, yaml::ReadError> {
+    let mut reader = yaml::Reader::default();
+    let documents = reader.read(source, text)?;
+    warn_of_losses(session, &reader);
+    Ok(documents.into_iter().next().map_or(Value::Null, |document| document.value))
+}
+
 /// The objects of a file, with lists replaced by their items.
-pub(crate) fn objects(source: &str, text: &str) -> Result<Vec<Value>, String> {
-    let documents = yaml::read(source, text).map_err(|error| error.to_string())?;
+pub(crate) fn objects(reader: &mut yaml::Reader, source: &str, text: &str) -> Result<Vec<Value>, String> {
+    let documents = reader.read(source, text).map_err(|error| error.to_string())?;
     Ok(documents.into_iter().flat_map(|document| flatten(document.value)).collect())
 }
 

@@ -94,7 +94,8 @@ pub(crate) fn with_template_inline(mut flags: Flags, workspace: &Workspace) -> R
     let Some((format, path)) = template_file(&flags) else { return Ok(flags) };
     let missing =
         || Failure::client(format!("error reading --template {path}, open {path}: no such file or directory"));
-    let mut template = workspace.file(path).ok_or_else(missing)?.to_string();
+    let mut template =
+        crate::file_content::text(path, workspace.file(path).ok_or_else(missing)?).map_err(Failure::client)?;
     if format == "custom-columns" {
         // A line of headers, and a line of paths.
         let (headers, paths) = template.split_once('\n').unwrap_or_default();

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{commands, kustomize, manifests, output};
+pub use super::file_content::hold;
+use super::{commands, file_content, kustomize, manifests, output};
 
 /// The user's files, and what standard input holds.
 #[derive(Clone, Debug, Default)]
 pub struct Workspace {
-    /// Files by path. A path that ends with `/` is a folder, which may then be empty.
+    /// Files by path, as [`hold`] makes them. A path that ends with `/` is a folder, which may then be empty.
     pub files: BTreeMap<String, Arc<str>>,
     /// What `-f -` reads.
     pub stdin: Option<Arc<str>>,
@@ -60,7 +61,7 @@ pub fn join(folder: &str, path: &str) -> String {
 
 /// The `KEY=VALUE` lines of an env file.
 pub(crate) fn env_pairs(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    let lines = text.trim_start_matches('\u{feff}').lines().map(str::trim_start);
+    let lines = text.lines().map(str::trim_start);
     lines
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .map(|line| line.split_once('=').unwrap_or((line, "")))
@@ -87,7 +88,9 @@ impl Reading {
         if self != Self::Kustomization || !self.includes(name) {
             return Vec::new();
         }
-        kustomize::paths_in(text).iter().map(|path| (join(folder, path), self)).collect()
+        // The command itself reports a file that is no text.
+        let Ok(text) = file_content::text(file, text) else { return Vec::new() };
+        kustomize::paths_in(&text).iter().map(|path| (join(folder, path), self)).collect()
     }
 
     /// `path` is relative to the folder.

@@ -8,7 +8,7 @@
 //!
 //! Reading order: [`kind`], [`object`], [`pod`], [`pod_status`], [`node`], [`meta`], [`lazy_meta`], [`key`], [`time`], [`mod@decode`], [`value_reader`],
 //! [`custom_kind`], [`custom_object`], [`custom_schema`], [`gateway`], [`conversion`], [`cron`]; then values and formats:
-//! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
+//! [`quantity`], [`selector`], [`field_selector`], [`names`], [`age`], [`text`], [`yaml`], [`json_read`], [`json_text`], [`patch`],
 //! [`fields`], [`jsonpath`], [`suggest`], [`unified_diff`], [`go_dump`], [`mod@cel`], [`api_types`], [`schema`], [`fidelity`],
 //! [`packed`], [`pod_event`].
 
@@ -64,6 +64,7 @@ pub mod schema;
 pub mod selector;
 mod shared_spec;
 pub mod suggest;
+pub mod text;
 pub mod time;
 pub mod toleration;
 pub mod unified_diff;

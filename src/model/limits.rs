@@ -8,6 +8,9 @@ use std::fmt;
 /// Bytes of one YAML or JSON text, counted with its aliases written out.
 pub const DOCUMENT_BYTES: usize = 64 << 20;
 
+/// Values (scalars, keys, lists and mappings) of one YAML or JSON text, counted with its aliases written out.
+pub const DOCUMENT_VALUES: usize = 2_000_000;
+
 /// The stored bytes of one file. What follows takes up room on the simulated disk, and reads as zeros.
 pub const FILE_BYTES: u64 = 16 << 20;
 

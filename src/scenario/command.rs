@@ -116,6 +116,7 @@ impl Command {
     /// # Errors
     /// The first line that is no command.
     pub fn parse_script(text: &str) -> Result<Vec<Self>, CommandError> {
+        let text = podlab_model::text::with_line_feeds(text.trim_start_matches('\u{feff}'));
         let mut commands = Vec::new();
         let mut lines = text.lines().enumerate();
         while let Some((number, line)) = lines.next() {

@@ -42,7 +42,7 @@ pub use command::{Command, CommandError};
 pub use lesson::Lesson;
 pub use lesson_action::LessonAction;
 pub use lint::{Finding, Severity, lint, lint_text};
-pub use load::{LoadError, decode, load};
+pub use load::{LoadError, decode, load, load_stored};
 pub use run::{Run, RunError, TranscriptEntry};
 pub use scenario::Scenario;
 pub use schema::schema;

@@ -38,7 +38,18 @@ impl LoadError {
 /// # Errors
 /// With the place in the file and, where there is one, a suggestion.
 pub fn load(file: &str, text: &str) -> Result<Scenario, LoadError> {
-    let scenario = read(file, text)?;
+    with_valid_goals(read(file, text)?)
+}
+
+/// Like [`load`], for the text that an attempt or a class has stored: it may have been played with a tag that has no effect.
+///
+/// # Errors
+/// As [`load`].
+pub fn load_stored(file: &str, text: &str) -> Result<Scenario, LoadError> {
+    with_valid_goals(read_with(file, text, |text| yaml::read(file, text).map_err(|error| syntax_error(&error, text)))?)
+}
+
+fn with_valid_goals(scenario: Scenario) -> Result<Scenario, LoadError> {
     match scenario.goals().errors.first() {
         Some(wrong) => Err(goal_error(&scenario, wrong)),
         None => Ok(scenario),
@@ -50,14 +61,44 @@ pub fn load(file: &str, text: &str) -> Result<Scenario, LoadError> {
 /// # Errors
 /// As [`load`], but for the expressions.
 pub(super) fn read(file: &str, text: &str) -> Result<Scenario, LoadError> {
+    read_with(file, text, |text| documents(file, text))
+}
+
+fn documents(file: &str, text: &str) -> Result<Vec<yaml::Document>, LoadError> {
+    let mut reader = yaml::Reader::default();
+    let documents = reader.read(file, text).map_err(|error| syntax_error(&error, text))?;
+    refuse_losses(&reader)?;
+    Ok(documents)
+}
+
+/// In podlab's own formats, what kubectl would drop in silence is an error, such as the tag `!include`.
+///
+/// # Errors
+/// For the first thing that the reader has dropped.
+pub fn refuse_losses(reader: &yaml::Reader) -> Result<(), LoadError> {
+    let Some(yaml::Loss { file, place, kind }) = reader.losses().first() else { return Ok(()) };
+    Err(LoadError::at(file, *place, "", kind.to_string(), Some(kind.remedy().to_owned())))
+}
+
+fn syntax_error(error: &yaml::ReadError, text: &str) -> LoadError {
+    if error.is_too_large() {
+        return LoadError::at(&error.file, error.place, "", error.message.clone(), None);
+    }
+
+    let (message, hint) = diagnosis::of_syntax(error, text);
+    // The parser notices a key without a proper space only in the next line.
+    let odd_space = (0..2).find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
+    LoadError::at(&error.file, error.place, "", message, odd_space.or(hint))
+}
+
+fn read_with(
+    file: &str,
+    text: &str,
+    parse: impl Fn(&str) -> Result<Vec<yaml::Document>, LoadError>,
+) -> Result<Scenario, LoadError> {
     // Spans count from behind the byte order mark.
     let text = text.trim_start_matches('\u{feff}');
-    let documents = yaml::read(file, text).map_err(|error| {
-        let (message, hint) = diagnosis::of_syntax(&error, text);
-        // The parser notices a key without a proper space only in the next line.
-        let odd_space = (0..2).find_map(|back| diagnosis::odd_space_hint(text, error.place.line.saturating_sub(back)));
-        LoadError::at(file, error.place, "", message, odd_space.or(hint))
-    })?;
+    let documents = parse(text)?;
     let [document] = documents.as_slice() else {
         let message = format!("a scenario is one document, here are {}", documents.len());
         let (place, hint) = match documents.get(1) {
@@ -114,20 +155,7 @@ pub(super) fn goal_error(scenario: &Scenario, wrong: &GoalError) -> LoadError {
     };
     let path = crate::lint::finding::path_of(&wrong.pointer);
     let message = format!("{} ({within} of the expression)", error.message);
-    LoadError::at(
-        &scenario.source,
-        place,
-        &path,
-        message,
-        tag_hint(scenario, &wrong.pointer).or_else(|| error.hint.clone()),
-    )
-}
-
-/// For a field whose value begins with an unquoted `!`.
-pub(super) fn tag_hint(scenario: &Scenario, pointer: &str) -> Option<String> {
-    let after_key = scenario.text.get(scenario.spans.find(pointer)?.key?.end.offset..)?;
-    let is_tagged = after_key.trim_start_matches(':').trim_start().starts_with('!');
-    is_tagged.then(|| "YAML takes a leading `!` for a tag; put the whole expression in double quotes".to_owned())
+    LoadError::at(&scenario.source, place, &path, message, error.hint.clone())
 }
 
 fn explain(file: &str, text: &str, document: &yaml::Document, path: &str, message: &str) -> LoadError {

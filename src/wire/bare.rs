@@ -68,7 +68,10 @@ fn default_name() -> String {
 
 /// Parses a cluster file.
 pub fn read(file: &str, text: &str) -> Result<(Vec<NodePool>, Vec<Addon>), ClusterFileError> {
-    let documents = yaml::read(file, text).map_err(|error| ClusterFileError::Yaml(error.to_string()))?;
+    let mut reader = yaml::Reader::default();
+    let documents = reader.read(file, text).map_err(|error| ClusterFileError::Yaml(error.to_string()))?;
+    podlab_scenario::load::refuse_losses(&reader).map_err(ClusterFileError::Content)?;
+
     let Some(document) = documents.first() else { return Ok(Default::default()) };
     let read: ClusterFile = decode(file, document).map_err(ClusterFileError::Content)?;
     Ok((read.nodes.iter().map(NodeLine::pool).collect(), read.addons))

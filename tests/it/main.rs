@@ -32,6 +32,8 @@ mod deletion;
 /// `etcdctl`, with and without quorum.
 mod etcdctl;
 mod fast_start;
+/// Encodings, YAML tags and sizes of the files that users bring.
+mod files;
 /// `podlab fuzz`, and the seeds that run with every test.
 mod fuzz;
 /// How the work of the simulation grows with the cluster.

@@ -11,13 +11,19 @@ const FILE_BYTES_MAX = 1_000_000;
  */
 export async function readText(file) {
   if (file.size > FILE_BYTES_MAX) throw new Error(`${file.name}: ${text("tooLarge")}`);
+  let place = "";
   try {
     const bytes = new Uint8Array(await file.arrayBuffer());
     // Windows PowerShell writes UTF-16 with a byte order mark.
     const encoding = { 0xff: "utf-16le", 0xfe: "utf-16be" }[bytes[0]] ?? "utf-8";
+
+    // The browser's error does not say where the text ends.
+    const lines = new TextDecoder(encoding).decode(bytes).split("\ufffd")[0].split(/\r\n?|\n/);
+    place = `:${lines.length}:${[...lines.at(-1)].length + 1}`;
+
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    throw new Error(`${file.name}: ${text("notText")}`);
+    throw new Error(`${file.name}${place}: ${text("notText")}`);
   }
 }
 

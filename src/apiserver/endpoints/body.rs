@@ -111,9 +111,9 @@ fn note_fields(parsed: Parsed, options: &mut Options) -> Value {
 }
 
 fn yaml(bytes: &[u8], options: &mut Options) -> Result<Value, Box<Status>> {
-    let text = std::str::from_utf8(bytes)
+    let text = podlab_model::text::decode(bytes)
         .map_err(|_| Box::new(Status::bad_request("yaml: control characters are not allowed")))?;
-    let documents = yaml::read("body", text).map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
+    let documents = yaml::read("body", &text).map_err(|error| Box::new(Status::bad_request(error.to_string())))?;
     let first = documents.into_iter().next();
     for duplicate in first.iter().flat_map(|document| &document.duplicates) {
         let key = duplicate.pointer.rsplit('/').next().unwrap_or_default().replace("~1", "/").replace("~0", "~");

@@ -1,5 +1,7 @@
 //! `configMapGenerator` and `secretGenerator`.
 
+use std::collections::BTreeMap;
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
@@ -8,13 +10,17 @@ use sha2::{Digest, Sha256};
 use podlab_model::json_text;
 use podlab_model::patch::apply_merge;
 
-use super::kustomization::{Generator, GeneratorOptions, Kustomization, Pairs};
+use super::kustomization::{Generator, GeneratorOptions, Kustomization};
 use super::transformers::add_pairs;
 use super::{Folder, Resource};
+use crate::file_content::{self, ConfigMapValue};
 use crate::workspace::env_pairs;
 
 /// Kustomize breaks base64 into lines of this length, which shows in the hash.
 const BASE64_LINE: usize = 70;
+
+/// The bytes of each key.
+type Data = BTreeMap<String, Vec<u8>>;
 
 pub(super) fn generate(file: &Kustomization, folder: Folder<'_>, resources: &mut Vec<Resource>) -> Result<(), String> {
     for (kind, generators) in [("ConfigMap", &file.config_map_generator), ("Secret", &file.secret_generator)] {
@@ -23,7 +29,7 @@ pub(super) fn generate(file: &Kustomization, folder: Folder<'_>, resources: &mut
             match (resources.iter_mut().find(|old| old.is_named_by(&new)), generator.behavior.as_str()) {
                 (Some(old), behavior @ ("merge" | "replace")) => {
                     if behavior == "replace" {
-                        old.value = apply_merge(&old.value, &json!({"data": null}));
+                        old.value = apply_merge(&old.value, &json!({"data": null, "binaryData": null}));
                     }
                     for field in ["name", "namespace"] {
                         new.value["metadata"][field] = old.value["metadata"][field].clone();
@@ -42,38 +48,52 @@ pub(super) fn generate(file: &Kustomization, folder: Folder<'_>, resources: &mut
     Ok(())
 }
 
-fn data(generator: &Generator, folder: Folder<'_>) -> Result<Pairs, String> {
-    let mut pairs = Vec::new();
+fn data(generator: &Generator, folder: Folder<'_>) -> Result<Data, String> {
+    let mut data = Data::new();
+    let mut add = |key: &str, bytes: &[u8]| match data.insert(key.to_owned(), bytes.to_vec()) {
+        Some(_) => Err(format!("configmap {} illegally repeats the key `{key}`", generator.name)),
+        None => Ok(()),
+    };
+
     for path in generator.envs.iter().chain(&generator.env) {
-        pairs.extend(env_pairs(folder.read(path)?));
+        for (key, value) in env_pairs(&folder.text(path)?) {
+            add(key, value.as_bytes())?;
+        }
     }
     for literal in &generator.literals {
         let (key, value) =
             literal.split_once('=').ok_or(format!("invalid literal source {literal}, expected key=value"))?;
         let unquoted = ['"', '\''].into_iter().find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote));
-        pairs.push((key, unquoted.unwrap_or(value)));
+        add(key, unquoted.unwrap_or(value).as_bytes())?;
     }
     for source in &generator.files {
         let (key, path) = source.split_once('=').unwrap_or((source.rsplit('/').next().unwrap_or(source), source));
-        pairs.push((key, folder.read(path)?));
+        add(key, &file_content::bytes(folder.file(path)?))?;
     }
-    let mut data = Pairs::new();
-    match pairs.into_iter().find(|(key, value)| data.insert((*key).to_owned(), (*value).to_owned()).is_some()) {
-        Some((key, _)) => Err(format!("configmap {} illegally repeats the key `{key}`", generator.name)),
-        None => Ok(data),
-    }
+
+    Ok(data)
 }
 
-fn resource(kind: &str, generator: &Generator, common: &GeneratorOptions, mut data: Pairs) -> Result<Resource, String> {
+fn resource(kind: &str, generator: &Generator, common: &GeneratorOptions, data: Data) -> Result<Resource, String> {
     let mut value = json!({"apiVersion": "v1", "kind": kind, "metadata": {"name": generator.name}});
     if let Some(namespace) = &generator.namespace {
         value["metadata"]["namespace"] = json!(namespace);
     }
     if kind == "Secret" {
         value["type"] = generator.r#type.as_deref().unwrap_or("Opaque").into();
-        data.values_mut().for_each(|text| *text = base64_lines(text));
     }
-    add_pairs(&mut value, "/data", &data);
+
+    for (key, bytes) in data {
+        if kind == "Secret" {
+            value["data"][key] = base64_lines(&bytes).into();
+            continue;
+        }
+        match ConfigMapValue::from(bytes) {
+            ConfigMapValue::Text(text) => value["data"][key] = text.into(),
+            ConfigMapValue::Binary(bytes) => value["binaryData"][key] = base64_lines(&bytes).into(),
+        }
+    }
+
     for options in [common, &generator.options] {
         add_pairs(&mut value, "/metadata/labels", &options.labels);
         add_pairs(&mut value, "/metadata/annotations", &options.annotations);
@@ -85,8 +105,8 @@ fn resource(kind: &str, generator: &Generator, common: &GeneratorOptions, mut da
     Ok(Resource { needs_hash, ..Resource::new(value)? })
 }
 
-fn base64_lines(text: &str) -> String {
-    let encoded = STANDARD.encode(text);
+fn base64_lines(bytes: &[u8]) -> String {
+    let encoded = STANDARD.encode(bytes);
     if encoded.len() < BASE64_LINE {
         return encoded;
     }

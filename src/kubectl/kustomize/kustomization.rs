@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use serde_json::Value;
 
 use podlab_model::value_reader;
 
@@ -108,8 +109,8 @@ pub(super) struct Target {
 impl Kustomization {
     pub(super) fn read(folder: Folder<'_>) -> Result<Self, String> {
         let path = folder.path;
-        match FILE_NAMES.iter().find_map(|name| folder.read(name).ok()) {
-            Some(text) => Self::parse(text),
+        match FILE_NAMES.iter().find(|name| folder.file(name).is_ok()) {
+            Some(name) => Self::parse(folder.objects(name, &folder.text(name)?)?),
             None if folder.workspace.folder(path).is_none() => {
                 Err(format!("must build at directory: not a valid directory: '{path}'"))
             }
@@ -120,9 +121,8 @@ impl Kustomization {
         }
     }
 
-    fn parse(text: &str) -> Result<Self, String> {
-        let mut value =
-            manifests::objects(FILE_NAMES[0], text)?.into_iter().next().ok_or("kustomization.yaml is empty")?;
+    fn parse(documents: Vec<Value>) -> Result<Self, String> {
+        let mut value = documents.into_iter().next().ok_or("kustomization.yaml is empty")?;
         if let Some(fields) = value.as_object_mut() {
             fields
                 .retain(|name, value| !value.is_null() && !matches!(name.as_str(), "apiVersion" | "kind" | "metadata"));
@@ -157,7 +157,8 @@ impl Kustomization {
 
 /// The files and folders that the text of a kustomization names.
 pub(crate) fn paths_in(text: &str) -> Vec<String> {
-    let file = Kustomization::parse(text).unwrap_or_default();
+    let documents = manifests::objects(&mut podlab_model::yaml::Reader::default(), FILE_NAMES[0], text);
+    let file = documents.and_then(Kustomization::parse).unwrap_or_default();
     let mut paths = [file.resources, file.bases, file.components, file.patches_strategic_merge].concat();
     paths.extend(file.patches.into_iter().chain(file.patches_json6902).filter_map(|patch| patch.path));
     for generator in file.config_map_generator.into_iter().chain(file.secret_generator) {

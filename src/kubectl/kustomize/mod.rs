@@ -10,6 +10,7 @@ mod patches;
 mod references;
 mod transformers;
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use serde_json::Value;
@@ -17,6 +18,7 @@ use serde_json::Value;
 use podlab_model::{Kind, yaml};
 
 use crate::failure::Failure;
+use crate::file_content;
 use crate::flags::Flags;
 use crate::manifests;
 use crate::session::Session;
@@ -130,10 +132,22 @@ fn walk(value: &mut Value, field: &str, visit: &mut impl FnMut(&str, &mut Value)
 struct Folder<'w> {
     workspace: &'w Workspace,
     path: &'w str,
+    /// One for the whole build, since a base can be read many times.
+    reader: &'w RefCell<yaml::Reader>,
 }
 
 impl<'w> Folder<'w> {
-    fn read(self, name: &str) -> Result<&'w str, String> {
+    fn text(self, name: &str) -> Result<String, String> {
+        file_content::text(&join(self.path, name), self.file(name)?)
+    }
+
+    /// The objects in a text; `source` names it in messages.
+    fn objects(self, source: &str, text: &str) -> Result<Vec<Value>, String> {
+        manifests::objects(&mut self.reader.borrow_mut(), source, text)
+    }
+
+    /// A file as the workspace holds it.
+    fn file(self, name: &str) -> Result<&'w str, String> {
         let path = join(self.path, name);
         let text = self.workspace.file(&path).ok_or_else(|| format!("lstat {path}: no such file or directory"))?;
         if (name.starts_with('/') || clean(name).starts_with("../")) && !path.starts_with(&format!("{}/", self.path)) {
@@ -145,6 +159,7 @@ impl<'w> Folder<'w> {
 
 struct Builder<'w> {
     workspace: &'w Workspace,
+    reader: &'w RefCell<yaml::Reader>,
     /// The folders that are being built, the outermost first.
     open: Vec<String>,
     folders: usize,
@@ -161,7 +176,7 @@ impl Builder<'_> {
         if self.folders > FOLDERS_MAX {
             return Err(format!("podlab builds {FOLDERS_MAX} kustomizations at most"));
         }
-        let folder = Folder { workspace: self.workspace, path };
+        let folder = Folder { workspace: self.workspace, path, reader: self.reader };
         let file = Kustomization::read(folder)?;
         self.warnings.extend(file.deprecations());
         self.open.push(path.to_owned());
@@ -191,15 +206,18 @@ impl Builder<'_> {
         if self.workspace.file(&path).is_none() && self.workspace.folder(&path).is_some() {
             return self.build(&path, Vec::new());
         }
-        manifests::objects(name, folder.read(name)?)?.into_iter().map(Resource::new).collect()
+        folder.objects(name, &folder.text(name)?)?.into_iter().map(Resource::new).collect()
     }
 }
 
 /// The objects of the kustomization in a folder.
 pub(crate) fn build(session: &mut Session<'_>, path: &str) -> Result<Vec<Value>, Failure> {
-    let mut builder = Builder { workspace: session.workspace(), open: Vec::new(), folders: 0, warnings: Vec::new() };
+    let reader = RefCell::default();
+    let mut builder =
+        Builder { workspace: session.workspace(), reader: &reader, open: Vec::new(), folders: 0, warnings: Vec::new() };
     let built = builder.build(&clean(path), Vec::new());
     builder.warnings.iter().for_each(|warning| session.err_line(warning));
+    manifests::warn_of_losses(session, &reader.borrow());
     let mut resources = built.map_err(Failure::client)?;
     resources.iter_mut().filter(|resource| resource.needs_hash).for_each(generators::append_hash);
     references::follow_renames(&mut resources);

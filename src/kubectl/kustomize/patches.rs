@@ -8,14 +8,16 @@ use podlab_model::{Selector, from_value};
 
 use super::kustomization::{Pairs, Patch, Target};
 use super::{Folder, Resource};
-use crate::manifests;
 
 /// What identifies an element in the lists of Pods and Services; the first that it has counts.
 const MERGE_KEYS: [&str; 6] = ["mountPath", "containerPort", "port", "ip", "topologyKey", "name"];
 
 pub(super) fn apply(patch: &Patch, folder: Folder<'_>, resources: &mut Vec<Resource>) -> Result<(), String> {
-    let text = patch.path.as_ref().map_or(Ok(patch.patch.as_str()), |path| folder.read(path))?;
-    for document in manifests::objects(patch.path.as_deref().unwrap_or("patch"), text)? {
+    let documents = match &patch.path {
+        Some(path) => folder.objects(path, &folder.text(path)?)?,
+        None => folder.objects("patch", &patch.patch)?,
+    };
+    for document in documents {
         let indexes = match &patch.target {
             Some(target) => select(target, resources)?,
             None if document.is_array() => return Err("must specify a target for JSON patch".to_owned()),

@@ -102,6 +102,9 @@ impl RemoteContainer {
         if files.is_empty() {
             return Err(Failure::client(format!("{local_path} doesn't exist in local filesystem")));
         }
+        if let Some((name, _)) = files.iter().find(|(_, held)| crate::file_content::bytes(held) != held.as_bytes()) {
+            return Err(Failure::not_modelled(&format!("copying {name}, which is not UTF-8 text,")));
+        }
         let (_, dir_test_code) = self.exec(session, &["test", "-d", path], None)?;
         let base = local_path.rsplit('/').next().unwrap_or(local_path);
         let destination =

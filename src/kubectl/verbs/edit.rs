@@ -65,7 +65,7 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
             session.err_line("Edit cancelled, no changes made.");
             return Ok(());
         }
-        let error = match parse(&body, &original) {
+        let error = match parse(session, &body, &original) {
             Err(error) => format!("# The edited file had a syntax error: {error}\n#\n"),
             Ok(edited) if edited == original => {
                 session.err_line("Edit cancelled, no changes made.");
@@ -101,9 +101,8 @@ fn edit(session: &mut Session<'_>, flags: &Flags, item: &FetchedObject) -> Resul
 }
 
 /// The edited object; its kind and name must be what they were.
-fn parse(body: &str, original: &Value) -> Result<Value, String> {
-    let documents = yaml::read("edited", body).map_err(|error| error.to_string())?;
-    let edited = documents.into_iter().next().map(|document| document.value).unwrap_or_default();
+fn parse(session: &mut Session<'_>, body: &str, original: &Value) -> Result<Value, String> {
+    let edited = crate::manifests::first_document(session, "edited", body).map_err(|error| error.to_string())?;
     for field in ["/apiVersion", "/kind", "/metadata/name"] {
         if edited.pointer(field) != original.pointer(field) {
             return Err(format!("{} must not be changed", field.trim_start_matches('/').replace('/', ".")));

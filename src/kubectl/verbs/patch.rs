@@ -5,13 +5,14 @@
 use serde_json::Value;
 
 use crate::failure::Failure;
+use crate::file_content;
 use crate::flags::Flags;
 use crate::manifests;
 use crate::output::{self, DryRun, Format};
 use crate::session::Session;
 use podlab_apiserver::PatchType;
 use podlab_model::patch::{Schema, apply_json, apply_merge, apply_strategic};
-use podlab_model::{Kind, Object, yaml};
+use podlab_model::{Kind, Object};
 use podlab_printers::manifest as printed;
 
 use super::change;
@@ -45,8 +46,8 @@ pub fn run(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
         }
     };
     let text = patch_text(session, flags)?;
-    let documents = yaml::read("patch", &text).map_err(|error| parse_error(&text, &error.message))?;
-    let patch = documents.into_iter().next().map(|document| document.value).unwrap_or_default();
+    let patch =
+        manifests::first_document(session, "patch", &text).map_err(|error| parse_error(&text, &error.message))?;
     let found = change::fetch_targets(session, flags, &flags.args)?;
     if found.items.is_empty() && found.failures.is_empty() && manifests::has_file_flags(flags) {
         return Err(Failure::client("no objects passed to patch"));
@@ -89,7 +90,7 @@ fn patch_text(session: &Session<'_>, flags: &Flags) -> Result<String, Failure> {
             let known = session.workspace().file(path);
             let missing =
                 || Failure::client(format!("unable to read patch file: open {path}: no such file or directory"));
-            known.map(|text| text.to_string()).ok_or_else(missing)
+            file_content::text(path, known.ok_or_else(missing)?).map_err(Failure::client)
         }
         _ => Err(Failure::client("must specify --patch or --patch-file containing the contents of the patch")),
     }

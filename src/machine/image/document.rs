@@ -39,6 +39,9 @@ impl<'a> Reader<'a> {
 
     fn value(&mut self, event: Event<'a>) -> Result<Value, String> {
         match event {
+            Event::Scalar(.., Some(tag)) | Event::SequenceStart(.., Some(tag)) | Event::MappingStart(.., Some(tag)) => {
+                Err(format!("catalogue files have no tags such as `{}`", tag.original()))
+            }
             Event::Scalar(text, style, ..) => Ok(scalar(&text, style)),
             Event::SequenceStart(..) => {
                 let mut list = Vec::new();

@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use granit_parser::{Event, Marker, Parser, ScalarStyle, ScanError, Span as Marked, StrInput, StructureStyle};
 use serde_json::{Map, Value};
 
+use super::budget::Size;
 use super::error::{Collection, ReadError, ScanFailure};
+use super::loss::{Loss, LossKind};
 use super::resolve;
 use super::span::{Children, Place, Span, Spans};
-use super::{Document, Duplicate};
+use super::{Document, Duplicate, Reader};
 
 /// Limit on values produced by alias expansion, against alias bombs. kubectl's limit depends on the document size; this one
 /// errs on the safe side.
@@ -18,19 +20,23 @@ const ALIASED_MAX: usize = 100_000;
 /// stack.
 const DEPTH_MAX: usize = 128;
 
+/// A file that is full of tags is reported with its first ones.
+const LOSSES_MAX: usize = 20;
+
 /// A value under construction.
 #[derive(Clone)]
 struct Node {
     value: Value,
     spans: Spans,
-    /// The number of values in the subtree, including its root.
-    value_count: usize,
+    /// Of the subtree, including its root.
+    size: Size,
     /// An unquoted `<<`.
     is_merge: bool,
 }
 
 /// Reads the first document of a part.
-pub(super) struct Builder<'t> {
+pub(super) struct Builder<'t, 'r> {
+    reader: &'r mut Reader,
     parser: Parser<'t, StrInput<'t>>,
     text: &'t str,
     start: Place,
@@ -45,9 +51,9 @@ pub(super) struct Builder<'t> {
     open: Vec<Collection>,
 }
 
-impl<'t> Builder<'t> {
+impl<'t, 'r> Builder<'t, 'r> {
     /// Parses `text`, which begins at `start` in the file; `None` if the document is empty.
-    pub(super) fn read(text: &'t str, start: Place) -> Result<Option<Document>, ReadError> {
+    pub(super) fn read(text: &'t str, start: Place, reader: &'r mut Reader) -> Result<Option<Document>, ReadError> {
         if let Some((offset, _)) = text.char_indices().find(|(_, ch)| is_control(*ch)) {
             let relative = Place::at(text, offset);
             return Err(ReadError::yaml(to_file_position(start, relative), "yaml: control characters are not allowed"));
@@ -67,7 +73,7 @@ impl<'t> Builder<'t> {
         let options = granit_parser::options! { emit_comments: false, emit_unresolved_aliases: true };
         let parser = Parser::new_from_str_with_options(text, options);
         let (anchors, duplicates, path, open) = (BTreeMap::new(), Vec::new(), Vec::new(), Vec::new());
-        let mut builder = Self { parser, text, start, anchors, duplicates, decoded: 0, aliased: 0, path, open };
+        let mut builder = Self { reader, parser, text, start, anchors, duplicates, decoded: 0, aliased: 0, path, open };
         let Some(root) = builder.root()? else { return Ok(None) };
         let is_empty = root.value.is_null();
         Ok((!is_empty).then_some(Document { value: root.value, spans: root.spans, duplicates: builder.duplicates }))
@@ -110,18 +116,24 @@ impl<'t> Builder<'t> {
         if self.open.len() > DEPTH_MAX {
             return Err(ReadError::yaml(span.start, format!("yaml: exceeded max depth of {DEPTH_MAX}")));
         }
+        self.reader.budget.spend(Size::of_one_value(0), span.start)?;
+
         let (node, anchor) = match event {
             Event::Alias(id) => return self.alias(id, span),
             Event::UnresolvedAlias(name) => {
                 return Err(ReadError::yaml(span.start, format!("yaml: unknown anchor '{name}' referenced")));
             }
             Event::Scalar(text, style, anchor, tag) => {
-                let value = resolve::scalar(&text, style, tag.as_deref());
-                let value = value.map_err(|message| ReadError::yaml(span.start, message))?;
+                let scalar = resolve::scalar(&text, style, tag.as_deref());
+                let resolve::Scalar { value, loss } = scalar.map_err(|message| ReadError::yaml(span.start, message))?;
+                self.note(loss, &marked);
+
                 let is_merge = style == ScalarStyle::Plain && text == "<<";
-                (Node { value, spans: Spans::new(span, Children::None), value_count: 1, is_merge }, anchor)
+                let size = Size::of_one_value(text.len());
+                (Node { value, spans: Spans::new(span, Children::None), size, is_merge }, anchor)
             }
-            Event::SequenceStart(style, anchor, _) => {
+            Event::SequenceStart(style, anchor, tag) => {
+                self.note(tag.and_then(|tag| resolve::ignored_unless("seq", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowSequence
                 } else {
@@ -129,7 +141,8 @@ impl<'t> Builder<'t> {
                 });
                 (self.sequence(span)?, anchor)
             }
-            Event::MappingStart(style, anchor, _) => {
+            Event::MappingStart(style, anchor, tag) => {
+                self.note(tag.and_then(|tag| resolve::ignored_unless("map", &tag)), &marked);
                 self.open.push(if style == StructureStyle::Flow {
                     Collection::FlowMapping
                 } else {
@@ -139,10 +152,21 @@ impl<'t> Builder<'t> {
             }
             _ => return Err(ReadError::yaml(span.start, "yaml: did not find expected node content")),
         };
+
         if anchor > 0 {
+            self.reader.anchor_budget.spend(node.size, span.start)?;
             self.anchors.insert(anchor, node.clone());
         }
         Ok(node)
+    }
+
+    fn note(&mut self, loss: Option<LossKind>, marked: &Marked) {
+        if let Some(kind) = loss
+            && self.reader.losses.len() < LOSSES_MAX
+        {
+            let place = self.position(&marked.tag_start().unwrap_or(marked.start));
+            self.reader.losses.push(Loss { file: String::new(), place, kind });
+        }
     }
 
     fn alias(&mut self, id: usize, span: Span) -> Result<Node, ReadError> {
@@ -150,66 +174,75 @@ impl<'t> Builder<'t> {
             let name = self.source(span).trim_start_matches('*');
             return Err(ReadError::yaml(span.start, format!("yaml: anchor '{name}' value contains itself")));
         };
-        self.decoded += node.value_count;
-        self.aliased += node.value_count;
+        self.decoded += node.size.values;
+        self.aliased += node.size.values;
         // goyaml allows 99 % at this size.
         let mostly_aliased = self.decoded > 1000 && self.aliased > 100 && self.aliased * 100 > self.decoded * 99;
         if mostly_aliased || self.aliased > ALIASED_MAX {
             return Err(ReadError::yaml(span.start, "yaml: document contains excessive aliasing"));
         }
+        self.reader.budget.spend(node.size, span.start)?;
+
         // The expanded value gets the span of the alias.
-        let spans = Spans { value: span, ..node.spans.clone() };
-        Ok(Node { spans, is_merge: false, ..node.clone() })
+        let mut expanded = node.clone();
+        expanded.spans.value = span;
+        expanded.is_merge = false;
+        Ok(expanded)
     }
 
     fn sequence(&mut self, opened: Span) -> Result<Node, ReadError> {
-        let (mut values, mut spans, mut value_count, mut end) = (Vec::new(), Vec::new(), 1, opened.end);
+        let (mut values, mut spans, mut end) = (Vec::new(), Vec::new(), opened.end);
+        let mut size = Size::of_one_value(0);
         loop {
             let (event, marked) = self.next()?;
             if matches!(event, Event::SequenceEnd) {
                 self.open.pop();
                 let span = Span { start: opened.start, end: self.collection_end(&marked, end) };
                 let spans = Spans::new(span, Children::Sequence(spans));
-                return Ok(Node { value: Value::Array(values), spans, value_count, is_merge: false });
+                return Ok(Node { value: Value::Array(values), spans, size, is_merge: false });
             }
             self.path.push(values.len().to_string());
             let item = self.node(event, marked)?;
             self.path.pop();
             end = item.spans.value.end;
-            value_count += item.value_count;
+            size = size.plus(item.size);
             values.push(item.value);
             spans.push(item.spans);
         }
     }
 
     fn mapping(&mut self, opened: Span) -> Result<Node, ReadError> {
-        let (mut values, mut spans, mut value_count, mut end) = (Map::new(), Vec::new(), 1, opened.end);
+        let (mut values, mut spans, mut end) = (Map::new(), Vec::new(), opened.end);
+        let mut size = Size::of_one_value(0);
+        // Where each key was written first. Overriding a key that came from `<<` is not a duplicate.
+        let mut written = BTreeMap::new();
         loop {
             let (event, marked) = self.next()?;
             if matches!(event, Event::MappingEnd) {
                 self.open.pop();
                 let span = Span { start: opened.start, end: self.collection_end(&marked, end) };
                 let spans = Spans::new(span, Children::Mapping(spans));
-                return Ok(Node { value: Value::Object(values), spans, value_count, is_merge: false });
+                return Ok(Node { value: Value::Object(values), spans, size, is_merge: false });
             }
             let key = self.node(event, marked)?;
             let name = if key.is_merge { Ok(String::new()) } else { key_text(&key.value) };
             self.path.push(name.clone().unwrap_or_default());
             let (event, marked) = self.next()?;
             let mut item = self.node(event, marked)?;
-            let pointer = self.pointer();
             self.path.pop();
             end = item.spans.value.end;
-            value_count += key.value_count + item.value_count;
+            size = size.plus(key.size).plus(item.size);
             if key.is_merge {
                 merge(item, &mut values, &mut spans)?;
                 continue;
             }
             let name = name.map_err(|kind| bad_key(kind, &key, &item.value))?;
             let again = key.spans.value;
-            // Overriding a key that came from `<<` is not a duplicate.
-            let before = spans.iter().find(|(known, spans): &&(String, Spans)| *known == name && spans.key.is_some());
-            if let Some(first) = before.and_then(|(_, spans)| spans.key) {
+            let distinct_keys = written.len();
+            let first = *written.entry(name.clone()).or_insert(again);
+            if written.len() == distinct_keys {
+                let pointer = self.pointer_to(&name);
+                self.reader.budget.spend(Size::of_bytes(pointer.len()), again.start)?;
                 self.duplicates.push(Duplicate { pointer, first, again });
             }
             item.spans.key = Some(again);
@@ -218,8 +251,10 @@ impl<'t> Builder<'t> {
         }
     }
 
-    fn pointer(&self) -> String {
-        self.path.iter().map(|step| format!("/{}", step.replace('~', "~0").replace('/', "~1"))).collect()
+    /// The JSON pointer of a key of the mapping that is being read.
+    fn pointer_to(&self, key: &str) -> String {
+        let steps = self.path.iter().map(String::as_str).chain([key]);
+        steps.map(|step| format!("/{}", step.replace('~', "~0").replace('/', "~1"))).collect()
     }
 
     /// After the closing bracket of a flow collection, or after the last entry of a block collection.

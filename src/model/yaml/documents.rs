@@ -2,10 +2,11 @@
 //!
 //! kubectl splits the text at `---` lines before parsing any YAML, and reads the first document of each part.
 
-use super::Document;
+use super::budget::{Budget, Size};
 use super::builder::Builder;
 use super::error::ReadError;
 use super::span::Place;
+use super::{Document, Reader};
 
 const SEPARATOR: &str = "---";
 
@@ -15,12 +16,13 @@ struct Part<'t> {
     start: Place,
 }
 
-pub(super) fn read(text: &str) -> Result<Vec<Document>, ReadError> {
-    let documents = split_parts(text)?.into_iter().map(|part| Builder::read(part.text, part.start));
+pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, ReadError> {
+    let parts = split_parts(text, &mut reader.budget)?;
+    let documents = parts.into_iter().map(|part| Builder::read(part.text, part.start, reader));
     documents.filter_map(Result::transpose).collect()
 }
 
-fn split_parts(text: &str) -> Result<Vec<Part<'_>>, ReadError> {
+fn split_parts<'t>(text: &'t str, budget: &mut Budget) -> Result<Vec<Part<'t>>, ReadError> {
     let mut parts = Vec::new();
     let (mut start, mut here) = (Place::START, Place::START);
     for line in text.split_inclusive('\n') {
@@ -29,6 +31,7 @@ fn split_parts(text: &str) -> Result<Vec<Part<'_>>, ReadError> {
             if !after.is_empty() && !after.starts_with('#') {
                 return Err(ReadError::plain(here, format!("invalid Yaml document separator: {after}")));
             }
+            budget.spend(Size::of_one_value(0), here)?;
             parts.push(Part { text: &text[start.offset..here.offset], start });
             start = next;
         }

@@ -2,6 +2,7 @@
 
 use granit_parser::ErrorKind;
 
+use super::budget::TOO_LARGE;
 use super::span::Place;
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -17,6 +18,12 @@ pub struct ReadError {
 }
 
 impl ReadError {
+    /// Whether the text may be right, but is beyond podlab's [limits](crate::limits).
+    #[must_use]
+    pub fn is_too_large(&self) -> bool {
+        self.message.starts_with(TOO_LARGE)
+    }
+
     /// An error from goyaml, with kubectl's prefix.
     pub(super) fn yaml(place: Place, message: impl AsRef<str>) -> Self {
         Self::plain(place, format!("error converting YAML to JSON: {}", message.as_ref()))

@@ -4,29 +4,76 @@ use serde_json::{Deserializer, Value};
 
 use crate::json_error;
 
-use super::Document;
+use super::budget::{Budget, Size};
 use super::builder::Builder;
 use super::error::ReadError;
 use super::span::{Children, Place, Span, Spans};
+use super::{Document, Reader};
 
-pub(super) fn read(text: &str) -> Result<Vec<Document>, ReadError> {
+pub(super) fn read(text: &str, reader: &mut Reader) -> Result<Vec<Document>, ReadError> {
+    count_values(text, &mut reader.budget)?;
+
     let mut stream = Deserializer::from_str(text).into_iter::<Value>();
     let mut documents = Vec::new();
-    let mut from = 0;
+    let mut end = Place::START;
     while let Some(next) = stream.next() {
         let value = next.map_err(|error| syntax_error(text, &error))?;
-        let from_here = from + text[from..].len() - text[from..].trim_start().len();
-        from = stream.byte_offset();
-        documents.push(document(value, &text[from_here..from], Place::at(text, from_here), Place::at(text, from)));
+        let consumed = &text[end.offset..stream.byte_offset()];
+        let source = consumed.trim_start();
+
+        let start = end.after(&consumed[..consumed.len() - source.len()]);
+        end = start.after(source);
+        documents.push(document(value, source, start, end));
     }
     Ok(documents)
+}
+
+/// Spends the budget before anything is built: about one value follows each bracket, comma and colon.
+fn count_values(text: &str, budget: &mut Budget) -> Result<(), ReadError> {
+    let mut place = Place::START;
+    let mut is_in_string = false;
+    let mut depth = 0_usize;
+    let mut bytes = text.bytes();
+
+    while let Some(byte) = bytes.next() {
+        let counts = match byte {
+            b'\n' => {
+                place.line += 1;
+                false
+            }
+            b'"' => {
+                is_in_string = !is_in_string;
+                depth == 0
+            }
+            b'\\' if is_in_string => {
+                bytes.next();
+                false
+            }
+            _ if is_in_string => false,
+            b'{' | b'[' => {
+                depth += 1;
+                true
+            }
+            b'}' | b']' => {
+                depth = depth.saturating_sub(1);
+                false
+            }
+            b',' | b':' => true,
+            // Nothing has to stand between the scalars of a stream.
+            _ => depth == 0 && !byte.is_ascii_whitespace(),
+        };
+        if counts {
+            budget.spend(Size::of_one_value(0), place)?;
+        }
+    }
+    Ok(())
 }
 
 /// JSON is valid YAML, so the YAML parser supplies the spans.
 fn document(value: Value, source: &str, start: Place, end: Place) -> Document {
     // Columns are wrong if the value starts mid-line, so it then gets one span for the whole.
     let whole = || Spans::new(Span { start, end }, Children::None);
-    match Builder::read(source, start) {
+    match Builder::read(source, start, &mut Reader::default()) {
         Ok(Some(read)) if start.column == 1 => Document { value, ..read },
         Ok(Some(read)) => Document { value, spans: whole(), duplicates: read.duplicates },
         _ => Document { value, spans: whole(), duplicates: Vec::new() },

@@ -5,23 +5,28 @@
 //! `/spec/containers/0/env/0/value` can point at a line and column. [`write()`] is `-o yaml`. [`highlight()`] tokenizes for
 //! syntax highlighting.
 //!
-//! **Not modelled:** `!!timestamp`, and the messages of rare scanner errors (they come from `granit_parser`).
+//! **Not modelled:** `!!timestamp` (it is ignored like an unknown tag), and the messages of rare scanner errors (they come from `granit_parser`).
 //!
-//! Reading order: [`span`], `documents`, `builder`, `resolve`, [`error`], [`writer`], [`mod@highlight`].
+//! Reading order: [`span`], `documents`, `builder`, `resolve`, `budget`, `loss`, [`error`], [`writer`], [`mod@highlight`].
 
+mod budget;
 mod builder;
 mod documents;
 pub mod error;
 pub mod highlight;
 mod json;
+mod loss;
 mod resolve;
 pub mod span;
 pub mod writer;
 
 use serde_json::Value;
 
+use budget::{Budget, Size};
+
 pub use error::ReadError;
 pub use highlight::{Class, Piece, highlight};
+pub use loss::{Loss, LossKind};
 pub use span::{EntrySpan, Place, Span, Spans};
 pub use writer::{general_number_text, number_text, write};
 
@@ -51,11 +56,44 @@ pub struct Duplicate {
 /// A text that starts with `{` is a stream of JSON, as for kubectl.
 ///
 /// # Errors
-/// kubectl's message, with the position in the file.
+/// kubectl's message, with the position in the file; or podlab's own for a text beyond its [limits](crate::limits).
 pub fn read(file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let documents = if text.trim_start().starts_with('{') { json::read(text) } else { documents::read(text) };
-    documents.map_err(|error| error.in_file(file))
+    Reader::default().read(file, text)
+}
+
+/// Reads texts like [`read`], and tells what that loses. All texts of one reader share the [limits](crate::limits) of one.
+#[derive(Clone, Debug, Default)]
+pub struct Reader {
+    budget: Budget,
+    /// A value with an anchor is held a second time, whether an alias follows or not.
+    anchor_budget: Budget,
+    losses: Vec<Loss>,
+}
+
+impl Reader {
+    /// # Errors
+    /// As [`read`].
+    pub fn read(&mut self, file: &str, text: &str) -> Result<Vec<Document>, ReadError> {
+        let known_losses = self.losses.len();
+        let documents = self.documents(text.strip_prefix('\u{feff}').unwrap_or(text));
+
+        for loss in &mut self.losses[known_losses..] {
+            file.clone_into(&mut loss.file);
+        }
+        documents.map_err(|error| error.in_file(file))
+    }
+
+    /// The first losses in all that was read.
+    #[must_use]
+    pub fn losses(&self) -> &[Loss] {
+        &self.losses
+    }
+
+    fn documents(&mut self, text: &str) -> Result<Vec<Document>, ReadError> {
+        self.budget.spend(Size::of_bytes(text.len()), Place::START)?;
+
+        if text.trim_start().starts_with('{') { json::read(text, self) } else { documents::read(text, self) }
+    }
 }
 
 #[cfg(test)]

@@ -1,38 +1,70 @@
 //! Type resolution of YAML scalars by the rules of goyaml.v2, which are mostly those of YAML 1.1.
 
+use std::borrow::Cow;
+
 use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
+use base64::engine::{GeneralPurpose, general_purpose::PAD};
 use granit_parser::{ScalarStyle, Tag};
 use serde_json::{Number, Value};
+
+use super::loss::LossKind;
+
+/// Go's `base64.StdEncoding`.
+const GO_BASE64: GeneralPurpose =
+    GeneralPurpose::new(&base64::alphabet::STANDARD, PAD.with_decode_allow_trailing_bits(true));
+
+pub(super) struct Scalar {
+    pub(super) value: Value,
+    pub(super) loss: Option<LossKind>,
+}
 
 /// Turns a scalar into a JSON value.
 ///
 /// # Errors
 /// If the value does not match its explicit tag or is a number that JSON cannot represent; with goyaml's message.
-pub(super) fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Value, String> {
-    let tag = match tag {
-        None if style != ScalarStyle::Plain => return Ok(text.into()),
-        None => None,
-        Some(tag) => match tag.core_suffix() {
-            Some("binary") => return binary(text),
-            Some(suffix @ ("int" | "float" | "bool" | "null")) => Some(suffix),
-            // `!!str` and custom tags.
-            _ => return Ok(text.into()),
-        },
+pub(super) fn scalar(text: &str, style: ScalarStyle, tag: Option<&Tag>) -> Result<Scalar, String> {
+    let Some(tag) = tag else {
+        let value = if style == ScalarStyle::Plain { plain(text)?.0 } else { text.into() };
+        return Ok(Scalar { value, loss: None });
     };
-    let (value, kind) = plain(text)?;
-    match tag {
-        Some(tag) if tag != kind && (tag, kind) != ("float", "int") => {
-            Err(format!("yaml: cannot decode !!{kind} `{text}` as a !!{tag}"))
+
+    match type_name(tag).as_deref() {
+        Some("binary") => binary(text),
+        Some(wanted @ ("int" | "float" | "bool" | "null")) => {
+            let (value, kind) = plain(text)?;
+            if wanted != kind && (wanted, kind) != ("float", "int") {
+                return Err(format!("yaml: cannot decode !!{kind} `{text}` as a !!{wanted}"));
+            }
+            Ok(Scalar { value, loss: None })
         }
-        _ => Ok(value),
+        Some("merge") if text == "<<" => Ok(Scalar { value: text.into(), loss: None }),
+        _ => Ok(Scalar { value: text.into(), loss: ignored_unless("str", tag) }),
     }
 }
 
-fn binary(text: &str) -> Result<Value, String> {
-    let bytes = STANDARD.decode(text.split_whitespace().collect::<String>());
+/// The loss of a tag on a value that is read as `!!{name}` whatever its tag says.
+pub(super) fn ignored_unless(name: &str, tag: &Tag) -> Option<LossKind> {
+    (type_name(tag).as_deref() != Some(name)).then(|| LossKind::IgnoredTag(tag.original()))
+}
+
+/// `binary` for `!!binary`; `None` for a tag that is not one of YAML's own.
+fn type_name(tag: &Tag) -> Option<Cow<'_, str>> {
+    tag.suffix_in_namespace("tag:yaml.org,2002:")
+}
+
+fn binary(text: &str) -> Result<Scalar, String> {
+    let bytes = GO_BASE64.decode(text.replace(['\r', '\n'], ""));
     let bytes = bytes.map_err(|_| "yaml: !!binary value contains invalid base64 data".to_owned())?;
-    Ok(String::from_utf8_lossy(&bytes).into_owned().into())
+
+    // Go's JSON encoder replaces each byte that is not UTF-8 by itself.
+    let mut decoded = String::new();
+    for chunk in bytes.utf8_chunks() {
+        decoded.push_str(chunk.valid());
+        decoded.extend(chunk.invalid().iter().map(|_| char::REPLACEMENT_CHARACTER));
+    }
+
+    let loss = (decoded.as_bytes() != bytes).then_some(LossKind::BinaryNotText);
+    Ok(Scalar { value: decoded.into(), loss })
 }
 
 /// The value of an unquoted scalar, and the name of its type.

@@ -24,6 +24,13 @@ impl Place {
         let column = before[line_start..].chars().count() + 1;
         Self { line: before.matches('\n').count() + 1, column, offset: before.len() }
     }
+
+    /// The place at the end of a text that begins here.
+    pub(super) fn after(self, text: &str) -> Self {
+        let relative = Self::at(text, text.len());
+        let column = if relative.line == 1 { self.column + relative.column - 1 } else { relative.column };
+        Self { line: self.line + relative.line - 1, column, offset: self.offset + text.len() }
+    }
 }
 
 /// A half-open range of the source text.

@@ -128,11 +128,6 @@ impl Lint<'_> {
 
     fn expressions(&mut self) {
         let goals = self.scenario.goals().clone();
-        for (pointer, _) in &goals.by_pointer {
-            if let Some(hint) = load::tag_hint(self.scenario, pointer) {
-                self.warning(pointer, "the `!` is not part of the expression", hint);
-            }
-        }
         for wrong in &goals.errors {
             let error = load::goal_error(self.scenario, wrong);
             self.findings.push(Finding::of_load_error(error));

@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use podlab_cluster::Input;
 use podlab_engine::SimDuration;
-use podlab_scenario::{Scenario, load};
+use podlab_scenario::{Scenario, load_stored};
 
 pub use crash::{Crash, Position, Recovery, TakenInput, Witness, text_up_to_crash};
 use format::Entry;
@@ -45,7 +45,8 @@ impl Attempt {
         let (first, rest) = text[start..].split_once('\n').unwrap_or((text, ""));
         let number = 1 + text[..start].matches('\n').count();
         let header = Header::parse(first).map_err(|error| format!("{file}:{number}: {error}"))?;
-        let scenario = load(&header.source, &header.scenario).map_err(|error| format!("{file}:{number}: {error}"))?;
+        let scenario =
+            load_stored(&header.source, &header.scenario).map_err(|error| format!("{file}:{number}: {error}"))?;
         let entries = Entry::parse_all(rest, number + 1).map_err(|error| format!("{file}:{error}"))?;
         Ok(Self { header, scenario: Arc::new(scenario), entries })
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::failure::Failure;
+use crate::file_content;
 use crate::flags::Flags;
 use crate::session::Session;
 use crate::workspace::env_pairs;
@@ -33,24 +34,25 @@ pub(super) fn read(
     flags: &Flags,
     kind: &str,
     name: &str,
-) -> Result<BTreeMap<String, String>, Failure> {
+) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
     let mut data = BTreeMap::new();
-    let mut add = |key: &str, value: String| {
+    let mut add = |key: &str, value: Vec<u8>| {
         let errors = names::config_map_key(key);
         if !errors.is_empty() {
             let message = format!("{key:?} is not a valid key name for a {kind}: {}", errors.join(","));
             return Err(Failure::client(message));
         }
-        if data.insert(key.to_owned(), value).is_some() {
+        if let Some(before) = data.insert(key.to_owned(), value) {
+            let field = if kind == "ConfigMap" && str::from_utf8(&before).is_err() { "BinaryData" } else { "Data" };
             return Err(Failure::client(format!(
-                "cannot add key {key:?}, another key by that name already exists in Data for {kind} {name:?}"
+                "cannot add key {key:?}, another key by that name already exists in {field} for {kind} {name:?}"
             )));
         }
         Ok(())
     };
     for source in flags.list("from-file") {
-        for (key, text) in read_file_source(session, source)? {
-            add(&key, text.to_string())?;
+        for (key, held) in read_file_source(session, source)? {
+            add(&key, file_content::bytes(&held).into_owned())?;
         }
     }
     for literal in flags.all("from-literal") {
@@ -59,11 +61,12 @@ pub(super) fn read(
         if key.is_empty() {
             return Err(malformed());
         }
-        add(key, value.to_owned())?;
+        add(key, value.into())?;
     }
     for path in flags.list("from-env-file") {
-        for (key, value) in env_pairs(&read_file(session, path)?) {
-            add(key, value.to_owned())?;
+        let text = file_content::text(path, &read_file(session, path)?).map_err(Failure::client)?;
+        for (key, value) in env_pairs(&text) {
+            add(key, value.into())?;
         }
     }
     Ok(data)
@@ -88,7 +91,7 @@ fn read_file_source(session: &Session<'_>, source: &str) -> Result<Vec<(String, 
     Ok(direct.map(|(file, text)| (base(file), Arc::clone(text))).collect())
 }
 
-/// A file of the workspace.
+/// A file as the workspace holds it.
 pub(super) fn read_file(session: &Session<'_>, path: &str) -> Result<Arc<str>, Failure> {
     let known = session.workspace().file(path).cloned();
     known.ok_or_else(|| Failure::client(format!("error reading {path}: no such file or directory")))

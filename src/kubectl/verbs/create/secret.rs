@@ -8,6 +8,7 @@ use serde_json::{Map, json};
 
 use super::{data, name_arg, submit};
 use crate::failure::Failure;
+use crate::file_content;
 use crate::flags::Flags;
 use crate::session::Session;
 use podlab_model::Kind;
@@ -45,9 +46,9 @@ pub fn tls(session: &mut Session<'_>, flags: &Flags) -> Result<(), Failure> {
     let mut entries = BTreeMap::new();
     for (flag, key) in [("cert", "tls.crt"), ("key", "tls.key")] {
         let Some(path) = flags.text(flag) else { return Err(Failure::client("key and cert must be specified")) };
-        let text = data::read_file(session, path)
+        let held = data::read_file(session, path)
             .map_err(|_| Failure::client(format!("Cannot read file {path}, open {path}: no such file or directory")))?;
-        entries.insert(key.to_owned(), text.to_string());
+        entries.insert(key.to_owned(), file_content::bytes(&held).into_owned());
     }
     submit_secret(session, flags, name, Some("kubernetes.io/tls"), &entries)
 }
@@ -73,7 +74,7 @@ pub fn docker_registry(session: &mut Session<'_>, flags: &Flags) -> Result<(), F
     let server = flags.text("docker-server").unwrap_or(DOCKER_HUB);
     // Built by hand to keep the field order of the Go struct.
     let config = format!("{{\"auths\":{{{}:{login}}}}}", json!(server));
-    let entries = BTreeMap::from([(".dockerconfigjson".to_owned(), config)]);
+    let entries = BTreeMap::from([(".dockerconfigjson".to_owned(), config.into_bytes())]);
     submit_secret(session, flags, name, Some("kubernetes.io/dockerconfigjson"), &entries)
 }
 
@@ -82,11 +83,11 @@ fn submit_secret(
     flags: &Flags,
     name: &str,
     type_: Option<&str>,
-    data: &BTreeMap<String, String>,
+    data: &BTreeMap<String, Vec<u8>>,
 ) -> Result<(), Failure> {
     let mut value = json!({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}});
     if !data.is_empty() {
-        let encoded: Map<_, _> = data.iter().map(|(key, text)| (key.clone(), json!(STANDARD.encode(text)))).collect();
+        let encoded: Map<_, _> = data.iter().map(|(key, bytes)| (key.clone(), json!(STANDARD.encode(bytes)))).collect();
         value["data"] = encoded.into();
     }
     if let Some(type_) = type_ {
