@@ -66,6 +66,8 @@ mod node;
 mod output;
 /// Owners, orphans and the garbage collector.
 mod ownership;
+/// Inputs on which parsers once panicked, overflowed the stack or took all memory.
+mod parsers;
 /// Commands, links and lists in the documentation.
 mod readme;
 /// Scheduling by measured usage.

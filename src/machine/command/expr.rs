@@ -9,7 +9,7 @@ use super::Context;
 use super::posix_regex::{Syntax, translate_regex};
 use crate::image::executable::Flavour;
 
-/// The maximum nesting depth of parentheses.
+/// The maximum nesting depth of parentheses and of keywords such as `length`.
 const DEPTH_MAX: usize = 100;
 
 /// `expr argument…`
@@ -170,15 +170,21 @@ impl<'w> Parser<'w> {
     }
 
     fn primary_expression(&mut self) -> EvalResult {
+        if self.depth > DEPTH_MAX {
+            return Err(ExprError::Value("podlab reads no more parentheses in each other"));
+        }
+
+        self.depth += 1;
+        let value = self.operand();
+        self.depth -= 1;
+        value
+    }
+
+    fn operand(&mut self) -> EvalResult {
         let word = self.next()?;
         match word {
             "(" => {
-                self.depth += 1;
-                if self.depth > DEPTH_MAX {
-                    return Err(ExprError::Value("podlab reads no more parentheses in each other"));
-                }
                 let value = self.or_expression()?;
-                self.depth -= 1;
                 match self.args.get(self.at) {
                     Some(word) if word == ")" => self.at += 1,
                     Some(word) => return Err(ExprError::Syntax(format!("expecting ')' instead of '{word}'"))),

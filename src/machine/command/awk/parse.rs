@@ -21,6 +21,8 @@ enum Scope {
 
 /// The maximum nesting depth of statements and expressions.
 const DEPTH_MAX: usize = 60;
+/// How many operators that group to the left one statement may have. Each makes the tree deeper, and the compiler recurses.
+const LINKS_MAX: usize = 500;
 
 pub(super) struct Parser {
     lexemes: Vec<Lexeme>,
@@ -28,6 +30,8 @@ pub(super) struct Parser {
     /// Set in the arguments of `print`, outside parentheses, where `>` is a redirection.
     pub(super) is_printing: bool,
     depth: usize,
+    /// Operators that group to the left, since the statement or rule began.
+    links: usize,
     scope: Scope,
     loop_depth: usize,
     flavour: Flavour,
@@ -39,8 +43,16 @@ pub(super) type ParseResult<T> = Result<T, SyntaxError>;
 /// The first syntax error.
 pub(super) fn parse(text: &str, flavour: Flavour) -> ParseResult<Program> {
     let lexemes = tokenize(text).map_err(|(line, near)| SyntaxError { line, text: unexpected(&near) })?;
-    let mut parser =
-        Parser { lexemes, at: 0, is_printing: false, depth: 0, scope: Scope::BeginOrEnd, loop_depth: 0, flavour };
+    let mut parser = Parser {
+        lexemes,
+        at: 0,
+        is_printing: false,
+        depth: 0,
+        links: 0,
+        scope: Scope::BeginOrEnd,
+        loop_depth: 0,
+        flavour,
+    };
     let mut program = Program::default();
     loop {
         parser.skip_terminators();
@@ -122,6 +134,15 @@ impl Parser {
         read
     }
 
+    /// Counts an operator of a chain such as `a + b + c`.
+    pub(super) fn count_link(&mut self) -> ParseResult<()> {
+        self.links += 1;
+        if self.links > LINKS_MAX {
+            return Err(self.error_here(format!("podlab takes {LINKS_MAX} operators in one statement; split it")));
+        }
+        Ok(())
+    }
+
     pub(super) fn name(&mut self) -> ParseResult<String> {
         match self.peek() {
             Token::Name(name) => {
@@ -163,6 +184,7 @@ impl Parser {
     }
 
     fn rule(&mut self) -> ParseResult<(Pattern, Option<Vec<Statement>>)> {
+        self.links = 0;
         let pattern = if self.eat("BEGIN") {
             Pattern::Begin
         } else if self.eat("END") {
@@ -231,6 +253,7 @@ impl Parser {
     }
 
     fn statement(&mut self) -> ParseResult<Statement> {
+        self.links = 0;
         if self.eat("{") {
             return self.body().map(Statement::Block);
         }

@@ -63,6 +63,7 @@ impl Parser {
     fn logical_or(&mut self) -> ParseResult<Expression> {
         let mut left = self.logical_and()?;
         while self.eat("||") {
+            self.count_link()?;
             self.skip_newlines();
             left = Expression::Or(boxed(left), boxed(self.logical_and()?));
         }
@@ -72,6 +73,7 @@ impl Parser {
     fn logical_and(&mut self) -> ParseResult<Expression> {
         let mut left = self.membership()?;
         while self.eat("&&") {
+            self.count_link()?;
             self.skip_newlines();
             left = Expression::And(boxed(left), boxed(self.membership()?));
         }
@@ -81,6 +83,7 @@ impl Parser {
     fn membership(&mut self) -> ParseResult<Expression> {
         let mut left = self.matching()?;
         while self.eat("in") {
+            self.count_link()?;
             let keys = match left {
                 Expression::Group(keys) => keys,
                 other => vec![other],
@@ -93,6 +96,7 @@ impl Parser {
     fn matching(&mut self) -> ParseResult<Expression> {
         let mut text = self.comparison()?;
         while self.is_at("~") || self.is_at("!~") {
+            self.count_link()?;
             let is_negated = self.is_at("!~");
             self.next();
             text = Expression::Match { is_negated, text: boxed(text), pattern: boxed(self.comparison()?) };
@@ -112,6 +116,7 @@ impl Parser {
     fn pipe_getline(&mut self) -> ParseResult<Expression> {
         let mut left = self.concatenation()?;
         while self.is_at("|") && *self.peek_second() == Token::Symbol("getline") {
+            self.count_link()?;
             self.next();
             self.next();
             left = Expression::Getline(Source::Command(boxed(left)), self.getline_target()?);
@@ -122,6 +127,7 @@ impl Parser {
     pub(super) fn concatenation(&mut self) -> ParseResult<Expression> {
         let mut left = self.sum()?;
         while self.starts_operand() {
+            self.count_link()?;
             left = Expression::Binary(Operator::Concatenate, boxed(left), boxed(self.sum()?));
         }
         Ok(left)
@@ -142,6 +148,7 @@ impl Parser {
     ) -> ParseResult<Expression> {
         let mut left = tighter(self)?;
         while let Some((_, operator)) = operators.iter().find(|(symbol, _)| self.is_at(symbol)) {
+            self.count_link()?;
             self.next();
             left = Expression::Binary(*operator, boxed(left), boxed(tighter(self)?));
         }
@@ -226,7 +233,8 @@ impl Parser {
             Token::Symbol("getline") => {
                 self.next();
                 let place = self.getline_target()?;
-                let source = if self.eat("<") { Source::File(boxed(self.increment()?)) } else { Source::Input };
+                let source =
+                    if self.eat("<") { Source::File(boxed(self.nested(Self::increment)?)) } else { Source::Input };
                 Ok(Expression::Getline(source, place))
             }
             Token::Symbol(function) if BUILTINS.contains(&function) => {

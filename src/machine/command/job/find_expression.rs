@@ -133,7 +133,16 @@ impl<'w> Parser<'w> {
     fn test_or_action(&mut self) -> Result<Expression, String> {
         let Some(word) = self.next() else { return Err("expected an expression".to_owned()) };
         match word.as_str() {
-            "!" | "-not" => self.test_or_action().map(|inner| Expression::Not(Box::new(inner))),
+            "!" | "-not" => {
+                // A loop, so that no number of them overflows the stack.
+                let mut is_negated = true;
+                while self.eat(&["!", "-not"]) {
+                    is_negated = !is_negated;
+                }
+
+                let inner = self.test_or_action()?;
+                Ok(if is_negated { Expression::Not(Box::new(inner)) } else { inner })
+            }
             "(" => {
                 self.depth += 1;
                 if self.depth > 100 {

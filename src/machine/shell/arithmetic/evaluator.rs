@@ -69,7 +69,7 @@ impl Evaluator<'_> {
             if let Some(operator) = operator {
                 self.token_start = self.at;
                 self.at += operator.len();
-                let right = self.assignment()?;
+                let right = self.nested(Self::assignment)?;
                 let value = match operator.strip_suffix('=') {
                     Some("") | None => right,
                     Some(binary) => {
@@ -98,12 +98,24 @@ impl Evaluator<'_> {
         if !self.take("?") {
             return Ok(condition);
         }
-        let yes = self.skip_if(condition == 0, Self::comma)?;
+        let yes = self.skip_if(condition == 0, |evaluator| evaluator.nested(Self::comma))?;
         if !self.take(":") {
             return Err(self.error(ErrorKind::ExpectedColon));
         }
-        let no = self.skip_if(condition != 0, Self::conditional)?;
+        let no = self.skip_if(condition != 0, |evaluator| evaluator.nested(Self::conditional))?;
         Ok(if condition == 0 { no } else { yes })
+    }
+
+    /// Every way in which the evaluator calls itself passes here, so that no expression overflows the stack.
+    fn nested(&mut self, read: fn(&mut Self) -> Result<i64, ArithmeticError>) -> Result<i64, ArithmeticError> {
+        if self.depth >= DEPTH_MAX {
+            return Err(self.error(ErrorKind::TooDeep));
+        }
+
+        self.depth += 1;
+        let value = read(self);
+        self.depth -= 1;
+        value
     }
 
     fn skip_if(
@@ -161,7 +173,7 @@ impl Evaluator<'_> {
         if !self.has_extensions() || !self.take("**") {
             return Ok(base);
         }
-        let exponent = self.power()?;
+        let exponent = self.nested(Self::power)?;
         Ok(base.wrapping_pow(u32::try_from(exponent).unwrap_or(0)))
     }
 
@@ -209,12 +221,7 @@ impl Evaluator<'_> {
 
     fn primary(&mut self) -> Result<i64, ArithmeticError> {
         if self.take("(") {
-            self.depth += 1;
-            if self.depth > DEPTH_MAX {
-                return Err(self.error(ErrorKind::TooDeep));
-            }
-            let value = self.comma()?;
-            self.depth -= 1;
+            let value = self.nested(Self::comma)?;
             return if self.take(")") { Ok(value) } else { Err(self.error(ErrorKind::UnclosedParenthesis)) };
         }
         if let Some(name) = self.name() {

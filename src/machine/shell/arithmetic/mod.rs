@@ -9,7 +9,7 @@ use self::error::{ArithmeticError, ErrorKind};
 use self::evaluator::Evaluator;
 use crate::image::Dialect;
 
-/// How deep parentheses and variables that name variables may go; bash stops at 1024.
+/// How deep parentheses, operators that group to the right, and variables that name variables may go; bash stops at 1024.
 const DEPTH_MAX: u32 = 40;
 
 /// Variables, as arithmetic sees them.

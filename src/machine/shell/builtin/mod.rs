@@ -89,8 +89,17 @@ pub fn is_special(name: &str) -> bool {
     SPECIAL.contains(&name)
 }
 
+/// `builtin` and `command` run the rest of their line by recursion.
+const PREFIXES_MAX: usize = 100;
+
 impl Shell {
     pub fn run_builtin(&mut self, argv: &[String], host: HostPid, kernel: &mut Kernel<'_>) -> Outcome {
+        let is_prefix = |word: &&String| matches!(word.as_str(), "builtin" | "command" | "-p" | "--");
+        if argv.iter().take_while(is_prefix).nth(PREFIXES_MAX).is_some() {
+            let err = self.state.format_builtin_error(&argv[0], "nested too deeply for podlab");
+            return Outcome::Done { status: 2, out: Vec::new(), err };
+        }
+
         let arguments = &argv[1..];
         match argv[0].as_str() {
             ":" | "enable" | "shopt" => Outcome::status(0),

@@ -2,6 +2,8 @@
 
 use regex::{Captures, Regex};
 
+use super::run::SPACE_MAX;
+
 /// A piece of a replacement.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Piece {
@@ -64,6 +66,9 @@ pub(super) fn parse(text: &str, delimiter: char) -> Vec<Piece> {
 fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
     let mut case = 'E';
     for piece in pieces {
+        if out.len() > SPACE_MAX {
+            return;
+        }
         let text = match piece {
             Piece::Text(text) => text.as_str(),
             Piece::Group(group) => found.get(*group).map_or("", |group| group.as_str()),
@@ -81,6 +86,8 @@ fn expand(pieces: &[Piece], found: &Captures<'_>, out: &mut String) {
 }
 
 /// Replaces match number `occurrence` and, if `is_global`, all later ones. `None` if nothing was replaced.
+///
+/// It gives up once the result is longer than [`SPACE_MAX`], with which sed is out of memory.
 pub(super) fn substitute(
     text: &str,
     regex: &Regex,
@@ -91,7 +98,7 @@ pub(super) fn substitute(
     let (mut out, mut from, mut has_replaced) = (String::with_capacity(text.len()), 0, false);
     for (count, found) in (1..).zip(regex.captures_iter(text)) {
         let Some(whole) = found.get(0).filter(|_| count >= occurrence) else { continue };
-        if has_replaced && !is_global {
+        if has_replaced && !is_global || out.len() > SPACE_MAX {
             break;
         }
         out += &text[from..whole.start()];

@@ -10,7 +10,7 @@ use crate::image::executable::Flavour;
 /// Execution yields after this many commands, because a script may loop forever.
 const COMMANDS_PER_SLICE: usize = 2_000;
 /// The limit for the pattern and hold spaces together, in bytes.
-const SPACE_MAX: usize = 8 << 20;
+pub(super) const SPACE_MAX: usize = 8 << 20;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum RangeState {
@@ -43,7 +43,7 @@ pub struct Sed {
     pattern_space: String,
     hold_space: String,
     /// Text queued by `a` for the end of the cycle.
-    appended: Vec<String>,
+    appended: String,
     has_replaced: bool,
     /// The index of the next command of a suspended cycle.
     resume_at: Option<usize>,
@@ -70,7 +70,7 @@ impl Sed {
             is_last: false,
             pattern_space: String::new(),
             hold_space: String::new(),
-            appended: Vec::new(),
+            appended: String::new(),
             has_replaced: false,
             resume_at: None,
             wants_line: None,
@@ -86,7 +86,7 @@ impl Sed {
 
     #[must_use]
     pub fn is_out_of_memory(&self) -> bool {
-        self.pattern_space.len() + self.hold_space.len() > SPACE_MAX
+        self.pattern_space.len() + self.hold_space.len() + self.appended.len() > SPACE_MAX
     }
 
     /// Returns `false` if no more input is needed.
@@ -142,6 +142,7 @@ impl Sed {
     pub fn resume(&mut self, out: &mut Vec<u8>) {
         let script = Arc::clone(&self.script);
         let Some(mut at) = self.resume_at.take() else { return };
+        let printed_before = out.len();
         for _ in 0..COMMANDS_PER_SLICE {
             let Some(command) = script.get(at) else { return self.end_cycle(out) };
             let applies = self.applies(command, at) != command.is_negated;
@@ -156,6 +157,10 @@ impl Sed {
             }
             if self.is_out_of_memory() {
                 return;
+            }
+            // The reader has to take what a loop prints before it prints more.
+            if out.len() - printed_before > SPACE_MAX {
+                break;
             }
         }
         self.resume_at = Some(at);
@@ -216,9 +221,7 @@ impl Sed {
     }
 
     fn print_appended(&mut self, out: &mut Vec<u8>) {
-        for text in std::mem::take(&mut self.appended) {
-            self.print_line(&text, out);
-        }
+        out.extend_from_slice(std::mem::take(&mut self.appended).as_bytes());
     }
 
     /// Returns the index of the next command, or `None` if this line is finished.
@@ -257,7 +260,7 @@ impl Sed {
                 self.quit_code = Some(*code);
                 return None;
             }
-            Action::Append(text) => self.appended.push(text.clone()),
+            Action::Append(text) => self.appended.extend([text, "\n"]),
             Action::Insert(text) => self.print_line(text, out),
             Action::Change(text) => {
                 // For a range, the text is printed once, at its last line.
