@@ -19,6 +19,8 @@ pub mod cri;
 pub mod csi;
 pub mod data;
 pub mod fs;
+#[cfg(fuzzing)]
+pub mod fuzzing;
 mod http;
 pub mod image;
 pub mod kernel;

@@ -51,6 +51,14 @@ impl GoTemplate {
         Ok(Self { source: source.to_owned(), nodes, allows_missing_keys })
     }
 
+    /// The output up to the first error, for the target in `fuzz/`.
+    #[cfg(fuzzing)]
+    pub fn output(&self, value: &Value) -> String {
+        let (output, error) = executor::execute(self, value);
+        let Some(error) = error else { return output };
+        format!("{output}{:?}{}", error.place(&self.source), &self.source[error.span.clone()])
+    }
+
     pub fn print(&self, session: &mut Session<'_>, value: &Value) -> Result<(), Failure> {
         let (output, error) = executor::execute(self, value);
         session.out(&output);

@@ -48,6 +48,8 @@ pub mod test;
 mod text_tools;
 mod zk_cli;
 
+#[cfg(fuzzing)]
+pub(crate) use awk::compile_program as compile_awk;
 pub use run::ToolProcess;
 
 use std::sync::Arc;

@@ -27,3 +27,11 @@ mod text;
 mod value;
 
 pub(super) use interpreter::Awk;
+
+#[cfg(fuzzing)]
+pub(crate) fn compile_program(
+    program: &str,
+    flavour: crate::image::executable::Flavour,
+) -> Result<(), super::CommandError> {
+    options::compile_program(program, flavour).map(drop)
+}

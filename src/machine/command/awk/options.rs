@@ -89,7 +89,7 @@ fn usage(flavour: Flavour) -> &'static str {
     }
 }
 
-fn compile_program(program: &str, flavour: Flavour) -> Result<Arc<Code>, CommandError> {
+pub(super) fn compile_program(program: &str, flavour: Flavour) -> Result<Arc<Code>, CommandError> {
     let tree = parse(program, flavour).map_err(|SyntaxError { line, text }| match flavour {
         Flavour::Gnu => (2, format!("line {line}: {text}")),
         Flavour::Busybox => (1, format!("cmd. line:{line}: Unexpected token")),
