@@ -33,8 +33,8 @@ pub fn lesson_of_seed(seed: u64) -> String {
         None if seed % count == count - 1 => "sandbox".to_owned(),
         None if seed % count == count - 2 => draw::night_name(round + 1),
         None => {
-            let paths = learning_path::all();
-            draw::exam_name(&paths[(round % paths.len() as u64) as usize], round + 1)
+            let paths: Vec<_> = learning_path::all().iter().filter(|path| path.pass_mark.is_some()).collect();
+            draw::exam_name(paths[(round % paths.len() as u64) as usize], round + 1)
         }
     }
 }

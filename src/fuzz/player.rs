@@ -51,7 +51,7 @@ impl Player {
         self.session().clone()
     }
 
-    /// Waits end early once `must_stop` holds.
+    /// Commands and waits end early once `must_stop` holds.
     pub(crate) fn play(&mut self, step: &Step, must_stop: &dyn Fn(&Cluster) -> bool) {
         match step {
             Step::Command(command) => self.run(command, must_stop),
@@ -84,7 +84,7 @@ impl Player {
     fn run(&mut self, command: &Command, must_stop: &dyn Fn(&Cluster) -> bool) {
         let session = self.session_mut();
         match command {
-            Command::Kubectl(line) => kubectl(session, line),
+            Command::Kubectl(line) => kubectl(session, line, must_stop),
             Command::Wait(span) => run_until(session, *span, &|session| must_stop(session.cluster())),
             Command::WaitGoal(span) => {
                 let step = session.lesson().current();
@@ -105,7 +105,7 @@ impl Player {
     }
 }
 
-fn kubectl(session: &mut Session, line: &str) {
+fn kubectl(session: &mut Session, line: &str, must_stop: &dyn Fn(&Cluster) -> bool) {
     let find = |reference: &str| match session.cluster().find_pod(reference) {
         Ok(pod) => Ok(pod.metadata.name().to_owned()),
         Err(error) => Err(error.to_string()),
@@ -114,7 +114,7 @@ fn kubectl(session: &mut Session, line: &str) {
 
     let invocation = session.kubectl(&line);
     let has_ended = |session: &Session| session.cluster().outcome_of(invocation).is_some();
-    run_until(session, COMMAND_TIME_MAX, &has_ended);
+    run_until(session, COMMAND_TIME_MAX, &|session| has_ended(session) || must_stop(session.cluster()));
 
     if !has_ended(session) {
         session.interrupt(invocation);

@@ -3,6 +3,9 @@
 //! Every cluster must calm down: no components may write in a circle for ever. One that has seen only repairable faults and routine
 //! commands must also recover, as far as it was healthy when the learner arrived.
 
+use std::sync::Arc;
+
+use podlab_cluster::kubectl::SCRIPTED_INVOCATIONS;
 use podlab_engine::SimDuration;
 use podlab_kubectl::commands::is_read_only;
 use podlab_model::apps::{Deployment, ReplicaSet};
@@ -20,6 +23,8 @@ const TIME_MAX: SimDuration = SimDuration::from_secs(20 * 60);
 const CALM_WRITES: u64 = 40;
 /// The time of an etcd write on a healthy disk.
 const DISK_MILLIS: u64 = 2;
+/// The commands of repairs are numbered from here, beyond those of any timeline.
+const REPAIR_INVOCATIONS: u64 = 2 * SCRIPTED_INVOCATIONS;
 
 /// Why the cluster has not settled, in a sentence.
 pub(crate) struct Unsettled(pub String);
@@ -111,6 +116,15 @@ fn repair(cluster: &mut Cluster, fault: &Fault) {
 }
 
 fn power_on(cluster: &mut Cluster) {
+    // Equipment that has lost both feeds stays switched off.
+    let hall = cluster.hall();
+    let units = hall.map(|hall| hall.units().into_iter().filter(|unit| !hall.works(*unit)));
+    let lines: Vec<String> = units.into_iter().flatten().map(|unit| format!("dcim power on {unit}")).collect();
+    for (line, number) in lines.into_iter().zip(0..) {
+        let invocation = REPAIR_INVOCATIONS + cluster.steps() + number;
+        cluster.submit(Input::Kubectl { invocation, line, files: Arc::default(), stdin: None });
+    }
+
     let machines = template::machines(cluster).into_iter().filter(|name| !cluster.is_on(name));
     let repairs = machines.map(|name| Fault::NodeUp { node: name.to_owned() }).collect();
     submit_valid(cluster, repairs);

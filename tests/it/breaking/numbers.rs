@@ -5,7 +5,8 @@ use super::assert_transcript;
 #[test]
 fn two_billion_replicas_and_their_surge_wrap_around() {
     assert_transcript(
-        r#"$ kubectl create deployment web --image=nginx # quiet
+        r#"$ kubectl create quota few --hard=pods=3 # quiet
+$ kubectl create deployment web --image=nginx # quiet
 $ kubectl scale deployment web --replicas=2000000000 # quiet
 $ wait 1s
 $ kubectl get rs -o jsonpath='{.items[0].spec.replicas} {.items[0].metadata.annotations.deployment\.kubernetes\.io/max-replicas}'
