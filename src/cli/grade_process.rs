@@ -12,12 +12,8 @@ use podlab_session::attempt::{Attempt, scenario_hash};
 use podlab_session::grade::Grade;
 
 use super::failure::Failure;
+use super::process_limits::{TIMED_OUT, limit_memory};
 
-/// Address space, of which the allocator reserves a gigabyte at a time.
-#[cfg(unix)]
-const MEMORY_BYTES_MAX: u64 = 2 << 30;
-/// The exit code of `timeout(1)`.
-const TIMED_OUT: i32 = 124;
 /// For reading the scenario in an attempt's first line.
 const HEADING_TIME_MAX: Duration = Duration::from_secs(10);
 
@@ -94,12 +90,6 @@ impl Job {
         }
         Grade::of(attempt, self.language).map_err(|error| error.to_string())
     }
-}
-
-pub(crate) fn limit_memory() {
-    // macOS refuses the limit; there and on Windows the time bounds the memory.
-    #[cfg(unix)]
-    drop(rlimit::Resource::AS.set(MEMORY_BYTES_MAX, MEMORY_BYTES_MAX));
 }
 
 /// The hidden command `grade-one`. It limits itself, so that it also ends if its parent is killed.

@@ -40,6 +40,7 @@ pub mod panic_hook;
 pub mod plain;
 pub mod play;
 pub mod png;
+mod process_limits;
 pub mod progress_file;
 pub mod proxies;
 pub mod record;

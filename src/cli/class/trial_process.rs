@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use podlab_classroom::trial::{TrialFailure, TrialJob, TrialProcess, TrialReplay};
 
 use crate::failure::Failure;
-use crate::grade_process::limit_memory;
+use crate::process_limits::limit_memory;
 
 /// Only podlab itself uses it, so it is no command of the parser, with help and completions.
 pub(crate) const COMMAND: &str = "--trial-replay";

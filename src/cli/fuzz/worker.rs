@@ -13,13 +13,8 @@ use serde_json::json;
 use podlab_fuzz::{Outcome, Plan, lesson_of_seed, parse_script};
 
 use crate::failure::Failure;
+use crate::process_limits::{TIMED_OUT, limit_memory};
 use crate::sources;
-
-/// Address space, of which the allocator reserves a gigabyte at a time.
-#[cfg(unix)]
-const MEMORY_BYTES_MAX: u64 = 2 << 30;
-/// The exit code of `timeout(1)`.
-const TIMED_OUT: i32 = 124;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Job {
@@ -133,9 +128,7 @@ pub(crate) fn fuzz_worker(out: &mut dyn Write) -> Result<u8, Failure> {
     let job: Job = serde_json::from_str(&io::read_to_string(io::stdin())?).map_err(Failure::input)?;
     let heartbeat = start_watchdog(job.timeout)?;
     report_panics();
-    // macOS refuses the limit; there the time bounds the memory.
-    #[cfg(unix)]
-    drop(rlimit::Resource::AS.set(MEMORY_BYTES_MAX, MEMORY_BYTES_MAX));
+    limit_memory();
 
     let mut send = |message: Message| {
         heartbeat.send(()).expect("the watchdog ends only with the process");
