@@ -4,6 +4,7 @@ use std::fs::{self, File};
 use std::io::{self, ErrorKind};
 use std::path::PathBuf;
 
+use podlab_model::text;
 use podlab_session::{Progress, ProgressStore};
 
 use super::files;
@@ -20,9 +21,14 @@ impl ProgressFile {
         Ok(lock)
     }
 
+    /// An editor may have saved it as UTF-16.
+    fn read(&self) -> io::Result<String> {
+        text::decode(&fs::read(&self.0)?).map_err(io::Error::other)
+    }
+
     fn merge(&self, progress: &Progress) -> io::Result<()> {
         let _lock = self.lock()?;
-        let text = match fs::read_to_string(&self.0) {
+        let text = match self.read() {
             Ok(stored) => progress.merged_into(&stored).map_err(io::Error::other)?,
             Err(error) if error.kind() == ErrorKind::NotFound => progress.to_json(),
             Err(error) => return Err(error),
@@ -34,7 +40,7 @@ impl ProgressFile {
 impl ProgressStore for ProgressFile {
     fn load(&self) -> Result<Progress, String> {
         let path = self.0.display();
-        match fs::read_to_string(&self.0) {
+        match self.read() {
             Ok(text) => {
                 Progress::from_json(&text).map_err(|error| format!("{path}: {error}; move it away to begin anew"))
             }

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use podlab_engine::SimDuration;
+use podlab_model::text::with_line_feeds;
 use podlab_scenario::{Command, CommandError, fault_syntax};
 use podlab_tui::screenshot::Keys;
 
@@ -38,7 +39,7 @@ pub fn parse_script(text: &str) -> Result<Vec<Step>, CommandError> {
     let mut steps = Vec::new();
     let mut commands = CommandLines::default();
 
-    for (index, line) in text.lines().enumerate() {
+    for (index, line) in with_line_feeds(text).lines().enumerate() {
         let step = match line.split_once(' ') {
             Some(("keys", rest)) => parse_keys(rest),
             Some(("rewind", rest)) => parse_rewind(rest),
