@@ -48,6 +48,14 @@ impl Indexes {
         self.insert_range(index, index);
     }
 
+    pub(super) fn union(&self, other: &Self) -> Self {
+        let mut all = self.clone();
+        for (first, last) in &other.0 {
+            all.insert_range(*first, *last);
+        }
+        all
+    }
+
     /// Merges the range with those that it overlaps or touches.
     fn insert_range(&mut self, mut first: i32, mut last: i32) {
         while let Some((&start, &end)) = self.0.range(..=last.saturating_add(1)).next_back()

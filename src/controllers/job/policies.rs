@@ -136,6 +136,11 @@ impl IndexFailures {
         *entry = (*entry).max((failures, ignored, at));
     }
 
+    /// How many indexes have failed before and get another try.
+    pub(super) fn retried_len(&self) -> usize {
+        self.counts.len()
+    }
+
     /// The earliest time for the next Pod of this index.
     #[must_use]
     pub fn next_try(&self, index: i32) -> Option<SimTime> {

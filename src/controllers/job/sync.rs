@@ -122,10 +122,11 @@ impl Sync {
 
     /// The indexes for new Pods, without failed ones and those in back-off.
     fn next_indexes(&mut self, completions: i32, count: usize, now: SimTime) -> Vec<i32> {
-        let all = usize::try_from(completions).unwrap_or(0);
-        let mut indexes = self.counts.completed.missing(completions, &self.counts.active, all);
         let failures = &self.counts.index_failures;
-        indexes.retain(|index| !failures.failed.contains(*index));
+        let finished = self.counts.completed.union(&failures.failed);
+
+        // Not all that are missing, which may be billions: enough for `count` besides those that may have to wait.
+        let mut indexes = finished.missing(completions, &self.counts.active, count + failures.retried_len());
         let wait = failures.shortest_wait(&indexes, now);
         indexes.retain(|index| failures.next_try(*index).is_none_or(|at| at <= now));
         indexes.truncate(count);
