@@ -75,7 +75,7 @@ pub(super) fn fuzz(args: &FuzzArgs, out: &mut dyn Write) -> Result<u8, Failure> 
         by_bug.entry(failure.bug.signature()).or_default().push(failure);
     }
     for same in by_bug.values() {
-        report(same[0], same.len(), &job, &args.output, out)?;
+        report(same, &job, &args.output, out)?;
     }
 
     let count = seeds.end() - seeds.start() + 1;
@@ -131,11 +131,15 @@ fn run_in_parallel(job: &Job, jobs: NonZeroUsize) -> io::Result<Vec<FailedTrial>
     Ok(failures)
 }
 
-fn report(failure: &FailedTrial, count: usize, job: &Job, folder: &Path, out: &mut dyn Write) -> Result<(), Failure> {
+fn report(same: &[&FailedTrial], job: &Job, folder: &Path, out: &mut dyn Write) -> Result<(), Failure> {
+    let (failure, others) = same.split_first().expect("a bug was met at least once");
     let seed = failure.seed;
     let lesson = job.scenario.clone().unwrap_or_else(|| lesson_of_seed(seed));
-    let others = if count > 1 { format!(" and {} more", count - 1) } else { String::new() };
-    writeln!(out, "seed {seed} in {lesson}{others}: {}", failure.bug)?;
+    writeln!(out, "seed {seed} in {lesson}: {}", failure.bug)?;
+    if !others.is_empty() {
+        let seeds: Vec<String> = others.iter().map(|other| other.seed.to_string()).collect();
+        writeln!(out, "  the same with these seeds: {}", seeds.join(" "))?;
+    }
     out.flush()?;
 
     let steps = shrink(failure.steps.clone(), &mut |steps| {
