@@ -50,14 +50,18 @@ nginx
 }
 
 #[test]
-fn the_transitions_of_a_lease_wrap_around() {
+fn nobody_can_take_a_lease_whose_transitions_would_wrap_around() {
     assert_transcript(
-        r#"$ fault StopComponent kube-scheduler
-$ kubectl -n kube-system patch lease kube-scheduler -p '{"spec":{"holderIdentity":"","leaseTransitions":2147483647}}' # quiet
-$ fault StartComponent kube-scheduler
-$ wait 20s
-$ kubectl -n kube-system get lease kube-scheduler -o jsonpath={.spec.leaseTransitions}
--2147483648
+        r#"$ kubectl -n kube-system patch lease kube-scheduler -p '{"spec":{"holderIdentity":"","leaseTransitions":2147483647}}' # quiet
+$ wait 30s
+$ kubectl run a --image=nginx # quiet
+$ wait 5s
+$ kubectl get pod a -o jsonpath={.status.phase}
+Pending
+$ kubectl -n kube-system patch lease kube-scheduler -p '{"spec":{"leaseTransitions":0}}' # quiet
+$ wait 30s
+$ kubectl get pod a -o jsonpath={.status.phase}
+Running
 "#,
     );
 }

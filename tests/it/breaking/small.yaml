@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: small}
 spec:
   title: Small
-  cluster: {controlPlanes: 1, nodes: [{name: node, count: 2}]}
+  cluster: {controlPlanes: 1, nodes: [{name: node, count: 2}], addons: [default-storage-class]}
   settle: 0s
   steps: [{say: Break it.}]
   files:
