@@ -38,6 +38,16 @@ fn endless_chains_in_arithmetic_are_refused() {
 }
 
 #[test]
+fn variables_that_double_the_work_of_arithmetic_are_refused() {
+    let doubling = |levels| {
+        bash(&format!("for i in $(seq {levels}); do eval a$i=a$((i+1))+a$((i+1)); done; eval a$i=1; echo $((a1))"))
+    };
+
+    assert!(doubling(35).contains("expression recursion level exceeded"));
+    assert_eq!(doubling(6), "32\n");
+}
+
+#[test]
 fn endless_chains_in_awk_are_refused() {
     let links = ["+1", "*1", " 1", "&&1", "||1", "~1", " in a", "|getline"];
     let script = links.map(|link| format!("awk 'BEGIN {{ x = 1{} }}'\n", link.repeat(DEEP / 3))).concat();

@@ -3,7 +3,7 @@
 use super::error::{ArithmeticError, ErrorKind};
 use super::number::parse_number;
 use super::operator::{ASSIGNMENTS, PRECEDENCE_LEVELS, apply_unary};
-use super::{DEPTH_MAX, Variables, evaluate_at};
+use super::{DEPTH_MAX, INDIRECTIONS_MAX, Variables, evaluate_at};
 use crate::image::Dialect;
 
 pub(super) struct Evaluator<'a> {
@@ -15,6 +15,8 @@ pub(super) struct Evaluator<'a> {
     /// Above zero in a short-circuited branch, where assignments and division by zero are ignored.
     pub(super) skip_depth: u32,
     pub(super) depth: u32,
+    /// Counted over the outermost expression.
+    pub(super) indirections: &'a mut u32,
 }
 
 impl Evaluator<'_> {
@@ -281,9 +283,11 @@ impl Evaluator<'_> {
                 token: trimmed.to_owned(),
             });
         }
-        if self.depth >= DEPTH_MAX {
+
+        *self.indirections += 1;
+        if self.depth >= DEPTH_MAX || *self.indirections > INDIRECTIONS_MAX {
             return Err(self.error(ErrorKind::TooDeep));
         }
-        evaluate_at(trimmed, self.dialect, self.variables, self.depth + 1)
+        evaluate_at(trimmed, self.dialect, self.variables, self.depth + 1, self.indirections)
     }
 }
