@@ -16,6 +16,11 @@ fn seeds_in_the_first_lessons_pass() {
 }
 
 #[test]
+fn seeds_in_the_middle_lessons_pass() {
+    assert_seeds_pass(31);
+}
+
+#[test]
 fn seeds_in_the_control_plane_the_hall_an_exam_and_the_sandbox_pass() {
     assert_seeds_pass(62);
 }
