@@ -59,7 +59,7 @@ impl PodWorker {
             texts.iter().flatten().map(|text| environment::expand(text, &env)).collect::<Vec<_>>()
         };
         let attempt = match self.slots[slot].current {
-            Some(_) => self.slots[slot].restart_count(scope.machine) + 1,
+            Some(_) => self.slots[slot].restart_count(scope.machine).wrapping_add(1),
             None => 0,
         };
         let image = scope.machine.image_status(spec.image.as_deref().unwrap_or_default()).ok().flatten();

@@ -82,7 +82,7 @@ impl ContainerExits {
         for status in pod.container_statuses() {
             let last = terminated(status.last_state.as_ref());
             if let Some(ended) = last {
-                self.add(pod, &status.name, status.restart_count - 1, ended);
+                self.add(pod, &status.name, status.restart_count.wrapping_sub(1), ended);
             }
             if let Some(ended) = terminated(status.state.as_ref()) {
                 self.add(pod, &status.name, status.restart_count, ended);

@@ -1,5 +1,7 @@
 //! The largest numbers that validation admits have the effect that they have in Go.
 
+use podlab::scenario::{Command, Run, catalog};
+
 use super::assert_transcript;
 
 #[test]
@@ -89,4 +91,16 @@ fn a_projected_token_lives_for_2_to_the_32_seconds_at_most() {
 The Pod "a" is invalid: spec.volumes[0].projected.sources[0].serviceAccountToken.expirationSeconds: Invalid value: 9223372036854775807: may not specify a duration larger than 2^32 seconds
 "#,
     );
+}
+
+/// Found by `podlab fuzz --seed 9334`.
+#[test]
+fn goals_read_the_lowest_restart_count() {
+    let patch = r#"[{"op":"add","path":"/status/containerStatuses/0/restartCount","value":-2147483648}]"#;
+    let line = format!("patch pod $(pod app=shop) --subresource=status --type=json -p '{patch}'");
+
+    let mut run = Run::open(catalog::find("probes").unwrap().unwrap(), 9334).unwrap();
+    run.run(&Command::Kubectl(line));
+
+    assert!(run.transcript()[0].output.ends_with(" patched\n"), "{:?}", run.transcript());
 }
