@@ -24,9 +24,10 @@ pub struct TrialJob {
     will_be_played: bool,
 }
 
+/// Each variant holds a message for the user.
 #[derive(Debug, PartialEq, Eq)]
 pub enum TrialFailure {
-    /// The process has ended. With a message for the user, as the other.
+    /// The process has ended.
     Crashed(String),
     Other(String),
 }
@@ -110,6 +111,7 @@ impl Trial {
         *self = Self::new(self.start_process);
     }
 
+    /// Takes the result of the running job, if it has one, and starts the next job. Call it until the verdict is final.
     pub(super) fn check(
         &mut self,
         scenario: &str,
@@ -142,6 +144,7 @@ impl Trial {
             }
         }
 
+        // A rewind drops inputs, and with them what has passed.
         self.passed.take_if(|run| {
             run.transcript.generation != transcript.generation || !transcript.inputs.starts_with(&run.transcript.inputs)
         });
@@ -156,19 +159,21 @@ impl Trial {
 
         if self.running.is_none() {
             let run = next.unwrap_or_else(|| Run { transcript: transcript.clone(), will_be_played, crash: None });
-            let process = match &mut self.process {
-                Some(process) => process,
-                None => self.process.insert((self.start_process)()?),
-            };
-            process.start(TrialJob {
-                scenario: scenario.to_owned(),
-                seed,
-                transcript: run.transcript.clone(),
-                will_be_played,
-            });
-            self.running = Some(run);
+            self.start(scenario, seed, run)?;
         }
         Ok(self.passed.as_ref().map_or(Verdict::Pending, |run| Verdict::Partly(&run.transcript)))
+    }
+
+    fn start(&mut self, scenario: &str, seed: u64, run: Run) -> Result<(), String> {
+        let process = match &mut self.process {
+            Some(process) => process,
+            None => self.process.insert((self.start_process)()?),
+        };
+
+        let transcript = run.transcript.clone();
+        process.start(TrialJob { scenario: scenario.to_owned(), seed, transcript, will_be_played: run.will_be_played });
+        self.running = Some(run);
+        Ok(())
     }
 }
 
